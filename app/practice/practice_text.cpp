@@ -26,6 +26,7 @@ std::string_view log_obstacle_key(const practice::Obstacle& obstacle) {
         case LogMatching: return "exam.log_matching";
         case TwoLeaders: return "exam.two_leaders";
         case NoElection: return obstacle.index == 0 ? "exam.no_election_when_empty" : "exam.no_election";
+        case TwoCommands: return "exam.two_commands";
         case NoEnding: break;
     }
     return "exam.no_ending";
@@ -44,6 +45,7 @@ std::string_view logs_problem_key(practice::LogsProblem::Kind kind) {
         case OtherColumns: return "exam.other_columns";
         case LateStart: return "exam.late_start";
         case TooLong: return "exam.too_long";
+        case RepeatedLabel: return "exam.repeated_label";
         case SeveralLogs: break;
     }
     return "exam.several_logs";
@@ -104,6 +106,12 @@ std::string reading_notes(const practice::TypedLogs& typed, const Catalog& catal
     if (typed.assumed_entries > 0) {
         text = catalog.fill("exam.assumes_entries", {{"count", to_string(typed.assumed_entries)},
                                                      {"index", to_string(typed.assumed_entries + 1)}});
+    }
+    if (const auto& row = typed.doubtful_row) {
+        append_sentence(text,
+                        catalog.fill(row->is_read_as_indexes ? "exam.read_as_indexes" : "exam.read_as_log",
+                                     {{"row", file::printable(row->text, kMaxQuoted)}}),
+                        catalog);
     }
     if (typed.ignored.empty()) return text;
     const auto in_quotes = [](const std::string& part) { return "“" + file::printable(part, kMaxQuoted) + "”"; };

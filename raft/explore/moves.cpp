@@ -36,9 +36,12 @@ sim::Input MovePlayer::first_input_of(const Move& move) const {
         case Deliver: return sim::Deliver{id};
         case Drop: return sim::Drop{id};
         case FireTimer: return sim::FireTimer{move.node};
-        case Write:
-            return sim::Request{sim::free_client(world_), move.node,
-                                move.command.value_or(raft::Command{raft::Op::Set, next_value_})};
+        case Write: {
+            const raft::Command command = move.command.value_or(raft::Command{raft::Op::Set, next_value_});
+            if (const raft::ClientId client = sim::free_client(world_)) return sim::Request{client, move.node, command};
+            // Every client is waiting for an answer, so the last one gives up its request.
+            return sim::Request{.client = sim::kMaxClientId, .to = move.node, .command = command, .waits = false};
+        }
         case Read: return sim::Request{sim::free_client(world_), move.node, {raft::Op::Get, 0}};
         case ChangeMembers: return sim::ChangeMembers{move.members};
         case EndWrite: return sim::EndWrite{move.node};

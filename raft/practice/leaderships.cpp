@@ -31,7 +31,7 @@ class LeadershipPlayer {
             if (leadership.voters.contains(voter) && deliver(leader, voter)) deliver(voter, leader);
         }
         if (node(leader).role != raft::Role::Leader) return false;
-        while (node(leader).log.last_index() < leadership.log.size()) {
+        for (Index index = node(leader).log.last_index(); index < leadership.log.size(); ++index) {
             drop_all();
             move({.kind = Kind::Write, .node = leader});
         }
@@ -91,13 +91,15 @@ class LeadershipPlayer {
 
     bool replicate(NodeId leader, NodeId follower, std::span<const Term> prefix) {
         // The leader backs up over each entry at most once, and sends each at most once.
-        for (std::size_t round = 0; round < 2 * kMaxEntries + 4; ++round) {
+        for (std::size_t round = 0; round < 2 * std::max<Index>(kMaxEntries, node(leader).log.last_index()) + 4;
+             ++round) {
             if (!deliver(leader, follower)) {
                 drop_all();
                 move({.kind = Kind::FireTimer, .node = leader});
                 deliver(leader, follower);
             }
-            if (std::ranges::equal(terms_of(node(follower).log), prefix)) return true;
+            const raft::Log& log = node(follower).log;
+            if (log.last_index() == prefix.size() && std::ranges::equal(terms_of(log), prefix)) return true;
             deliver(follower, leader);
         }
         return false;
@@ -176,12 +178,23 @@ std::optional<PlayedRun> run_that_loses(const Logs& logs, NodeId node, Index ind
 }
 
 std::optional<Repair> repair_of(const Logs& logs, NodeId leader, NodeId follower) {
+    return repair_of(logs, leader, follower, raft::BackUp::ByOne);
+}
+
+std::optional<Repair> repair_of(const Logs& logs, NodeId leader, NodeId follower, raft::BackUp back_up) {
+    if (!can_reach(logs, leader, follower) || leader == follower) return std::nullopt;
     Leadership leadership =
         appending_one_entry(election_of(logs, leader, voters_of(logs, leader), highest_term(logs) + 1));
     leadership.receives[follower] = leadership.log.size();
-    std::optional<PlayedRun> run =
-        leader == follower ? std::nullopt : play_leaderships(cluster_with(logs), {leadership});
+    sim::Config config = cluster_with(logs);
+    config.timing.back_up = back_up;
+    std::optional<PlayedRun> run = play_leaderships(config, {leadership});
     if (!run) return std::nullopt;
+    // Nodes that are down get no message in this run, so stopping them changes nothing else.
+    std::vector<sim::TimedInput>& inputs = run->scenario.inputs;
+    for (NodeId node = 0; node < logs.size(); ++node) {
+        if (logs[node].is_down) inputs.insert(inputs.begin(), {0, sim::Kill{node}});
+    }
     Repair repair{.kept = common_prefix_length(logs[leader].terms, logs[follower].terms), .run = std::move(*run)};
     history::Run played(repair.run.scenario.config, repair.run.scenario.inputs);
     const sim::Time end = played.at(*repair.run.scenario.until).now;

@@ -54,8 +54,10 @@ struct Repair {
     PlayedRun run;
 };
 
-// Returns nullopt if the node cannot be elected.
+// Returns nullopt if the node cannot be elected, or cannot reach the follower. By default the leader skips to the end
+// of a short log.
 std::optional<Repair> repair_of(const Logs& logs, NodeId leader, NodeId follower);
+std::optional<Repair> repair_of(const Logs& logs, NodeId leader, NodeId follower, raft::BackUp back_up);
 
 RAFTARIUM_ABI_END
 } // namespace practice

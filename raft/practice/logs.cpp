@@ -47,6 +47,18 @@ Labels labels_of(const std::vector<detail::TypedRow>& rows) {
     return labels;
 }
 
+// Two logs of one node are two situations, which were probably printed side by side.
+std::optional<LogsProblem> find_repeated_label(const std::vector<detail::TypedRow>& rows) {
+    std::vector<std::string> earlier;
+    for (const detail::TypedRow& row : rows) {
+        const std::string label = detail::text_of(row.label);
+        if (detail::identifies_node(row) && std::ranges::count(earlier, label) > 0)
+            return LogsProblem{LogsProblem::Kind::RepeatedLabel, earlier.size() + 1, label_text(row)};
+        earlier.push_back(label);
+    }
+    return std::nullopt;
+}
+
 } // namespace
 
 std::variant<TypedLogs, LogsProblem> read_typed_logs(std::string_view text) {
@@ -59,21 +71,28 @@ std::variant<TypedLogs, LogsProblem> read_typed_logs(std::string_view text) {
     auto divided = detail::table_of(rows);
     if (const auto* problem = std::get_if<LogsProblem>(&divided)) return *problem;
     auto& table = std::get<detail::TypedTable>(divided);
+    if (const auto problem = find_repeated_label(table.logs)) return *problem;
+    if (detail::omitted_entries(table.indexes) >= kMaxFirstIndex)
+        return LogsProblem{ProblemKind::LateStart, 1, table.indexes[0].text};
     if (table.logs.size() > raft::kMaxNodes) return LogsProblem{ProblemKind::TooManyLogs, raft::kMaxNodes + 1};
 
     std::vector<detail::Tokens> cells(table.logs.size());
     std::ranges::transform(table.logs, cells.begin(), &detail::TypedRow::cells);
-    auto logs = detail::read_cells(cells, table.indexes);
-    if (const auto* problem = std::get_if<LogsProblem>(&logs)) return *problem;
-    TypedLogs typed{std::get<Logs>(std::move(logs)), labels_of(table.logs), std::move(table.skipped),
-                    detail::omitted_entries(table.indexes)};
+    auto read = detail::read_cells(cells, table.indexes);
+    if (const auto* problem = std::get_if<LogsProblem>(&read)) return *problem;
+    auto& entries = std::get<detail::TypedEntries>(read);
+    TypedLogs typed{.logs = std::move(entries.logs),
+                    .labels = labels_of(table.logs),
+                    .ignored = std::move(table.skipped),
+                    .assumed_entries = detail::omitted_entries(table.indexes),
+                    .commands = std::move(entries.commands),
+                    .doubtful_row = table.doubtful_row};
     for (std::size_t i = 0; i < table.logs.size(); ++i) {
         const detail::TypedRow& row = table.logs[i];
         typed.ignored.insert(typed.ignored.end(), row.remarks.begin(), row.remarks.end());
         Terms& terms = typed.logs[i].terms;
-        if (typed.assumed_entries > kMaxEntries - terms.size())
-            return LogsProblem{ProblemKind::LateStart, i + 1, table.indexes[0].text};
         terms.insert(terms.begin(), static_cast<std::size_t>(typed.assumed_entries), 1);
+        typed.logs[i].is_down = row.is_down;
         if (!typed.leader && row.is_leader) typed.leader = static_cast<NodeId>(i);
         if (!row.current_term) continue;
         if (row.current_term->value() > kMaxTerm)
@@ -102,6 +121,7 @@ std::string write_logs(const Logs& logs) {
     std::string text = raft::join(logs, "\n", [](const LogRow& row) {
         std::string line = write_terms(row.terms);
         if (row.current_term) line += " @" + std::to_string(*row.current_term);
+        if (row.is_down) line += " (down)";
         return line;
     });
     // A first log such as "1 2 3 4 5 6" needs a label, or it could be read as the indexes of the columns.
@@ -165,10 +185,15 @@ bool gets_vote(const Terms& candidate, const Terms& voter) {
     return last_position(candidate) >= last_position(voter);
 }
 
+bool can_reach(const Logs& logs, NodeId from, NodeId to) {
+    return !logs[from].is_down && !logs[to].is_down && !logs[from].cut_off_from.contains(to);
+}
+
 raft::NodeSet voters_of(const Logs& logs, NodeId candidate) {
     raft::NodeSet voters;
     for (NodeId voter = 0; voter < logs.size(); ++voter) {
-        if (gets_vote(logs[candidate].terms, logs[voter].terms)) voters.insert(voter);
+        if (can_reach(logs, candidate, voter) && gets_vote(logs[candidate].terms, logs[voter].terms))
+            voters.insert(voter);
     }
     return voters;
 }

@@ -16,7 +16,8 @@ using raft::Index;
 using raft::NodeId;
 using raft::Term;
 
-inline constexpr std::size_t kMaxEntries = 20; // in a log
+inline constexpr std::size_t kMaxEntries = 20; // in a log, not counting TypedLogs::assumed_entries
+inline constexpr Index kMaxFirstIndex = 2000;  // of a table that leaves out the first entries
 inline constexpr Term kMaxTerm = 99;
 inline constexpr std::size_t kMaxTextSize = 20'000; // in bytes
 
@@ -25,6 +26,9 @@ using Terms = std::vector<Term>;
 struct LogRow {
     Terms terms;
     std::optional<Term> current_term = {};
+    // These two matter only for the next election. Later a node may return, and a link may be restored.
+    bool is_down = false;
+    raft::NodeSet cut_off_from = {};
     friend bool operator==(const LogRow&, const LogRow&) = default;
 };
 
@@ -40,9 +44,10 @@ struct LogsProblem {
         TwoReadings,   // `word` and `other` are how each reading could be typed
         OtherNotation, // the cell `word` is not written like the first one, `other`
         OtherColumns,  // `word` shows that the columns of the table are not just indexes
-        LateStart,     // the first index is `word`, and a log ends after index kMaxEntries
+        LateStart,     // the first index is `word`, which is above kMaxFirstIndex
         TooLong,       // the text has more than kMaxTextSize bytes
         SeveralLogs,   // the row `word` may stand for more than one node
+        RepeatedLabel, // an earlier log has the label `word` too
     };
     Kind kind = Kind::NoLog;
     std::size_t row = 0; // from 1; counts only logs
@@ -53,13 +58,24 @@ struct LogsProblem {
 // What the user calls each node: distinct words and numbers, perhaps in parentheses. Empty: the letters A, B, C …
 using Labels = std::vector<std::string>;
 
+// The commands of a log as they were typed, one for each entry after the assumed ones. Empty if there are none.
+using Commands = std::vector<std::string>;
+
+// A row that counts up, and may be either a log or the indexes.
+struct DoubtfulRow {
+    std::string text;
+    bool is_read_as_indexes = false;
+};
+
 struct TypedLogs {
     Logs logs; // in the order typed
     Labels labels;
     std::vector<std::string> ignored; // captions, indexes and remarks, on which no answer depends
     // If the typed indexes begin after 1, each log in `logs` begins with this many assumed entries of term 1.
     Index assumed_entries = 0;
-    std::optional<NodeId> leader = {}; // the first node that the text calls the leader
+    std::optional<NodeId> leader = {};   // the first node that the text calls the leader
+    std::vector<Commands> commands = {}; // by node
+    std::optional<DoubtfulRow> doubtful_row = {};
 };
 
 // Reads a table in which each row has a label, cells and remarks, such as "(a) 1 1 4 @5", and all cells have one
@@ -95,7 +111,11 @@ sim::Config cluster_with(const Logs& logs);
 // Returns whether a node with the second log may vote for one with the first (§5.4.1).
 bool gets_vote(const Terms& candidate, const Terms& voter);
 
-// Returns the nodes that would vote for this one in a new term, itself included.
+// Returns whether both nodes are up, and their link works.
+bool can_reach(const Logs& logs, NodeId from, NodeId to);
+
+// Returns the nodes that would vote for this one in a new term, itself included. A node that is down gets no votes
+// and gives none.
 raft::NodeSet voters_of(const Logs& logs, NodeId candidate);
 bool is_majority(const Logs& logs, raft::NodeSet nodes);
 raft::NodeSet electable_nodes(const Logs& logs);

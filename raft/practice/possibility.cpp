@@ -7,6 +7,8 @@
 
 #include "raft/explore/tables.h"
 
+#include "raft/file/text/typed_text.h"
+
 namespace practice {
 RAFTARIUM_ABI_BEGIN
 namespace {
@@ -52,8 +54,8 @@ class LogSet {
 
   private:
     // There are two ids for each prefix of a given log: one for the prefix, and one for its unknown continuations.
-    static constexpr std::size_t kMaxLogIds = 2 * (raft::kMaxNodes * kMaxEntries + 1);
-    std::array<std::uint64_t, (kMaxLogIds + 63) / 64> words_{}; // one bit for each id
+    static constexpr std::size_t kMaxLogIds = 2 * (raft::kMaxNodes * kMaxEntries + 2); // see ShortLogs
+    std::array<std::uint64_t, (kMaxLogIds + 63) / 64> words_{};                        // one bit for each id
 };
 
 // Holds every prefix of the given logs; these are the visible logs. Each has a hidden log as a child, which stands for
@@ -424,6 +426,47 @@ Obstacle obstacle_of_elections(const Logs& logs, const LogTree& tree, std::size_
     return elected_count == known.size() ? Obstacle() : obstacle_of_election(logs, tree, known[elected_count]);
 }
 
+// Logs that are short enough for the search. Of their common first entries of term 1, one is as good as many.
+class ShortLogs {
+  public:
+    explicit ShortLogs(Logs logs) : logs_(std::move(logs)) {
+        for (const LogRow& row : logs_) {
+            if (row.terms.size() > kMaxEntries + 1) omitted_ = std::max(omitted_, row.terms.size() - kMaxEntries - 1);
+        }
+        for (LogRow& row : logs_)
+            row.terms.erase(row.terms.begin(),
+                            row.terms.begin() + static_cast<std::ptrdiff_t>(std::min(omitted_, row.terms.size())));
+    }
+
+    const Logs& logs() const { return logs_; }
+
+    // These two translate the results of a search back to the whole logs.
+    Obstacle restored(Obstacle obstacle) const {
+        if (obstacle.index > 0) obstacle.index += omitted_;
+        return obstacle;
+    }
+    std::vector<Leadership> restored(std::vector<Leadership> leaderships) const {
+        for (Leadership& leadership : leaderships) {
+            if (leadership.log.empty() || leadership.log.front() != 1) continue;
+            leadership.log.insert(leadership.log.begin(), omitted_, 1);
+            for (Index& length : leadership.receives) {
+                if (length > 0) length += omitted_;
+            }
+        }
+        return leaderships;
+    }
+
+  private:
+    Logs logs_;
+    std::size_t omitted_ = 0;
+};
+
+std::string comparable_command(const std::string& command) {
+    std::string text = file::normalize_name(command);
+    std::erase_if(text, [](char c) { return std::string_view(" ,.:=<-()[]{}").find(c) != std::string_view::npos; });
+    return text;
+}
+
 bool ends_with(const PlayedRun& run, const Logs& logs) {
     return std::ranges::equal(run.logs, logs, [](const LogRow& played, const LogRow& given) {
         return played.terms == given.terms && (!given.current_term || played.current_term == given.current_term);
@@ -450,20 +493,40 @@ std::optional<Obstacle> plain_obstacle(const Logs& logs) {
     return std::nullopt;
 }
 
+std::optional<Obstacle> obstacle_of_commands(const TypedLogs& typed) {
+    for (NodeId b = 0; b < typed.commands.size(); ++b) {
+        for (NodeId a = 0; a < b; ++a) {
+            for (std::size_t i = 0; i < std::min(typed.commands[a].size(), typed.commands[b].size()); ++i) {
+                const std::size_t position = static_cast<std::size_t>(typed.assumed_entries) + i;
+                const Term term = typed.logs[a].terms[position];
+                const bool differ =
+                    comparable_command(typed.commands[a][i]) != comparable_command(typed.commands[b][i]);
+                if (differ && term == typed.logs[b].terms[position])
+                    return Obstacle{Obstacle::Kind::TwoCommands, a, b, position + 1, term};
+            }
+        }
+    }
+    return std::nullopt;
+}
+
 Possibility possibility_of(const Logs& logs, std::size_t effort) {
     Possibility possibility = detail::possibility_for_quiz(logs, effort);
     if (possibility.is_possible().has_value()) return possibility;
-    const LogTree tree(logs);
-    LeaderSearch search(logs, tree, LeaderSearch::kUnlimited, effort / 3, /*limits_hidden_terms=*/true);
+    const ShortLogs shortened(logs);
+    const LogTree tree(shortened.logs());
+    LeaderSearch search(shortened.logs(), tree, LeaderSearch::kUnlimited, effort / 3, /*limits_hidden_terms=*/true);
     if (search.run() == LeaderSearch::Result::Impossible)
-        possibility.obstacle = obstacle_of_elections(logs, tree, search.elected_count());
+        possibility.obstacle =
+            shortened.restored(obstacle_of_elections(shortened.logs(), tree, search.elected_count()));
     return possibility;
 }
 
 Caveats caveats_of(const Logs& logs, const Possibility& possibility) {
-    if (plain_obstacle(logs)) return {};
+    const bool has_two_commands = possibility.obstacle && possibility.obstacle->kind == Obstacle::Kind::TwoCommands;
+    if (has_two_commands || plain_obstacle(logs)) return {};
     const auto search = [](const Logs& other, int extra_leaders) {
-        return LeaderSearch(other, LogTree(other), extra_leaders, kFullEffort / 30).run();
+        const ShortLogs shortened(other);
+        return LeaderSearch(shortened.logs(), LogTree(shortened.logs()), extra_leaders, kFullEffort / 30).run();
     };
     Caveats caveats{.needs_hidden_term = possibility.run && search(logs, 0) == LeaderSearch::Result::Impossible};
     if (possibility.obstacle) {
@@ -477,7 +540,8 @@ Caveats caveats_of(const Logs& logs, const Possibility& possibility) {
 
     // A node that still leads its current term can append an entry of that term.
     for (NodeId node = 0; node < logs.size(); ++node) {
-        if (logs[node].current_term.value_or(0) == 0 || logs[node].terms.size() == kMaxEntries) continue;
+        if (logs[node].current_term.value_or(0) == 0 || logs[node].is_down || logs[node].terms.size() == kMaxEntries)
+            continue;
         Logs appended = logs;
         appended[node].terms.push_back(*logs[node].current_term);
         if (plain_obstacle(appended) || safe_entry_count(appended) >= safe_entry_count(logs)) continue;
@@ -497,19 +561,21 @@ RAFTARIUM_ABI_BEGIN
 
 Possibility possibility_for_quiz(const Logs& logs, std::size_t effort) {
     if (const auto obstacle = plain_obstacle(logs)) return {std::nullopt, obstacle};
-    const LogTree tree(logs);
+    const ShortLogs shortened(logs);
+    const LogTree tree(shortened.logs());
     // Runs with few extra leaders are tried first. The attempt at a proof precedes the expensive searches.
     constexpr std::array kExtraLeaders{0, 1, LeaderSearch::kUnlimited, 2, 3, 5};
     for (const int extra_leaders : kExtraLeaders) {
-        LeaderSearch search(logs, tree, extra_leaders, effort / kExtraLeaders.size());
+        LeaderSearch search(shortened.logs(), tree, extra_leaders, effort / kExtraLeaders.size());
         const LeaderSearch::Result result = search.run();
         if (extra_leaders == LeaderSearch::kUnlimited) {
             if (result == LeaderSearch::Result::Impossible)
-                return {std::nullopt, obstacle_of_elections(logs, tree, search.elected_count())};
+                return {std::nullopt,
+                        shortened.restored(obstacle_of_elections(shortened.logs(), tree, search.elected_count()))};
         } else if (result == LeaderSearch::Result::Found) {
             sim::Config config;
             config.options.nodes = static_cast<std::uint8_t>(logs.size());
-            std::optional<PlayedRun> run = play_leaderships(config, search.leaderships(), logs);
+            std::optional<PlayedRun> run = play_leaderships(config, shortened.restored(search.leaderships()), logs);
             if (run && ends_with(*run, logs)) return {std::move(run), std::nullopt};
         }
     }

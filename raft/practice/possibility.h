@@ -22,6 +22,7 @@ struct Obstacle {
         TwoLeaders,    // the entries of `term` begin after different entries in the logs of `node` and `other`
         NoElection,    // no sequence of leaders elects one for `term`, with the first `index` entries of `node`
         NoEnding,      // each term can have had its leader, but no sequence of them ends with these logs
+        TwoCommands,   // `node` and `other` have different commands at `index` in `term`
     };
     Kind kind = Kind::NoEnding;
     NodeId node = 0;
@@ -43,6 +44,7 @@ struct Possibility {
 // The search visits at most about this many states; the default takes well under a second.
 inline constexpr std::size_t kFullEffort = 150'000;
 
+// Logs may be longer than kMaxEntries only by entries of term 1 with which all of them begin, apart from empty ones.
 Possibility possibility_of(const Logs& logs, std::size_t effort = kFullEffort);
 
 // Ways in which the answer would change under other assumptions. A short search finds them, and may miss some.
@@ -56,6 +58,9 @@ Caveats caveats_of(const Logs& logs, const Possibility& possibility);
 
 // Returns an obstacle that needs no reasoning about elections.
 std::optional<Obstacle> plain_obstacle(const Logs& logs);
+
+// Returns the obstacle TwoCommands. Spaces, letter case and the sign of an assignment make no difference.
+std::optional<Obstacle> obstacle_of_commands(const TypedLogs& typed);
 
 RAFTARIUM_ABI_END
 } // namespace practice

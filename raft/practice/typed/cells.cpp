@@ -20,7 +20,8 @@ struct Cell {
     Tokens tokens;
     std::vector<Token> numbers;            // those outside the command; none if the cell is empty
     std::optional<std::size_t> named_term; // the position in `numbers` of the one that is called a term
-    Tokens command;
+    Tokens command;                        // its last part
+    std::string command_text = {};         // all of its parts
 
     auto notation() const { return std::tuple(numbers.size(), named_term, command.empty()); }
 };
@@ -28,6 +29,11 @@ struct Cell {
 using Grid = std::vector<std::vector<Cell>>;
 
 // --- Dividing a row into cells ---
+
+void add_to_command(Cell& cell, const std::string& part) {
+    if (!cell.command_text.empty()) cell.command_text += ' ';
+    cell.command_text += part;
+}
 
 // Adds the field at the start of `rest` to the cell. Returns the number of its tokens, or 0 if it is not understood.
 std::size_t read_field(Tokens rest, Cell& cell) {
@@ -56,6 +62,8 @@ std::size_t read_field(Tokens rest, Cell& cell) {
     // "1x3" may mean three entries, so its "x3" is refused instead of being read as a command.
     if (first.gap == Gap::None && !cell.numbers.empty() && is_node_name(first) && first.text.size() > 1) return 0;
     cell.command = rest.first(is_assignment ? 3 : 1);
+    // A word such as "committed" says what a node knows about the entry, and may differ between its copies.
+    if (!first.is("committed uncommitted applied")) add_to_command(cell, text_of(cell.command));
     return cell.command.size();
 }
 
@@ -94,6 +102,7 @@ std::variant<std::vector<Cell>, LogsProblem> cells_of(Tokens rest, std::size_t r
             cells.push_back(std::move(cell));
         } else if (!cells.empty() && !cells.back().numbers.empty()) {
             cells.back().command = cell.command; // it follows its term after a space
+            add_to_command(cells.back(), cell.command_text);
         } else {
             return LogsProblem{Refusal::NotATerm, row, text_of(cell.tokens)};
         }
@@ -254,28 +263,7 @@ Reading read_pairs(const Grid& grid) {
     return only_valid_reading(terms_in(grid, 0, kRunLength), terms_in(grid, 1, kRunLength));
 }
 
-} // namespace
-
-std::optional<Token> prefixed_term(const Token& word) {
-    const std::size_t digits = word.text.find_last_not_of("0123456789") + 1;
-    const Token prefix{.text = word.text.substr(0, digits)};
-    if (digits == word.text.size() || !(prefix.is("t") || prefix.is(kTermWords))) return std::nullopt;
-    return Token{Number, word.gap, word.column, word.text.substr(digits)};
-}
-
-Reading read_cells(std::span<const Tokens> rows, Tokens indexes) {
-    // Brackets around a whole row enclose its log, unless some row shows that they enclose entries: "(1,1) (2,1)".
-    const bool brackets_enclose_entries = std::ranges::any_of(
-        rows, [](Tokens row) { return group_size(row) > 0 && peek(row, group_size(row)).is(Open); });
-    Grid grid;
-    for (const Tokens row : rows) {
-        const bool is_list = !brackets_enclose_entries && !row.empty() && group_size(row) == row.size();
-        auto cells =
-            cells_of(is_list ? row.subspan(1, row.size() - 2) : row, grid.size() + 1, omitted_entries(indexes));
-        if (const auto* problem = std::get_if<LogsProblem>(&cells)) return *problem;
-        grid.push_back(std::get<std::vector<Cell>>(std::move(cells)));
-    }
-    split_chains(grid);
+Reading read_terms(const Grid& grid, Tokens first_row, Tokens indexes) {
     // The first cell is the model: all others must be written like it.
     const auto first = std::ranges::find_if(grid, [](const std::vector<Cell>& row) { return !row.empty(); });
     if (first == grid.end()) return Logs(grid.size());
@@ -288,9 +276,52 @@ Reading read_cells(std::span<const Tokens> rows, Tokens indexes) {
                            text_of(model.tokens)};
     }
     if (model.named_term) return terms_in(grid, *model.named_term, kRunLength);
-    if (model.numbers.size() == 1) return read_numbers(grid, rows[0]);
+    if (model.numbers.size() == 1) return read_numbers(grid, first_row);
     if (model.numbers.size() == 2) return read_pairs(grid);
     return LogsProblem{Refusal::NotATerm, static_cast<std::size_t>(first - grid.begin()) + 1, text_of(model.tokens)};
+}
+
+// Returns the commands of the last `count` cells, which leaves out a dummy entry. A second number in a cell may be an
+// index or a command, so such a cell counts as a whole.
+Commands commands_in(std::span<const Cell> cells, std::size_t count) {
+    Commands commands;
+    if (count > cells.size()) return commands; // a run such as "112"
+    for (const Cell& cell : cells.last(count)) {
+        const bool has_separate_command = !cell.command.empty() && cell.command.data() > &cell.tokens.back();
+        commands.push_back(cell.numbers.size() > 1 && !has_separate_command ? text_of(cell.tokens) : cell.command_text);
+    }
+    if (std::ranges::all_of(commands, [](const std::string& command) { return command.empty(); })) commands.clear();
+    return commands;
+}
+
+} // namespace
+
+std::optional<Token> prefixed_term(const Token& word) {
+    const std::size_t digits = word.text.find_last_not_of("0123456789") + 1;
+    const Token prefix{.text = word.text.substr(0, digits)};
+    if (digits == word.text.size() || !(prefix.is("t") || prefix.is(kTermWords))) return std::nullopt;
+    return Token{Number, word.gap, word.column, word.text.substr(digits)};
+}
+
+std::variant<TypedEntries, LogsProblem> read_cells(std::span<const Tokens> rows, Tokens indexes) {
+    // Brackets around a whole row enclose its log, unless some row shows that they enclose entries: "(1,1) (2,1)".
+    const bool brackets_enclose_entries = std::ranges::any_of(
+        rows, [](Tokens row) { return group_size(row) > 0 && peek(row, group_size(row)).is(Open); });
+    Grid grid;
+    for (const Tokens row : rows) {
+        const bool is_list = !brackets_enclose_entries && !row.empty() && group_size(row) == row.size();
+        auto cells =
+            cells_of(is_list ? row.subspan(1, row.size() - 2) : row, grid.size() + 1, omitted_entries(indexes));
+        if (const auto* problem = std::get_if<LogsProblem>(&cells)) return *problem;
+        grid.push_back(std::get<std::vector<Cell>>(std::move(cells)));
+    }
+    split_chains(grid);
+    Reading logs = read_terms(grid, rows[0], indexes);
+    if (const auto* problem = std::get_if<LogsProblem>(&logs)) return *problem;
+    TypedEntries entries{std::get<Logs>(std::move(logs)), {}};
+    for (std::size_t row = 0; row < grid.size(); ++row)
+        entries.commands.push_back(commands_in(grid[row], entries.logs[row].terms.size()));
+    return entries;
 }
 
 RAFTARIUM_ABI_END

@@ -22,8 +22,13 @@ inline Index omitted_entries(Tokens indexes) {
     return indexes.empty() || indexes[0].value() == 0 ? 0 : indexes[0].value() - 1;
 }
 
+struct TypedEntries {
+    Logs logs;
+    std::vector<Commands> commands; // by node
+};
+
 // `rows` has the cells of each log, and `indexes` those of the row of indexes, if there is one.
-std::variant<Logs, LogsProblem> read_cells(std::span<const Tokens> rows, Tokens indexes);
+std::variant<TypedEntries, LogsProblem> read_cells(std::span<const Tokens> rows, Tokens indexes);
 
 RAFTARIUM_ABI_END
 } // namespace practice::detail

@@ -1,6 +1,7 @@
 #include "raft/practice/typed/rows.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <set>
 #include <utility>
 
@@ -21,12 +22,17 @@ constexpr std::string_view kRoleWords = "leader follower candidate 领导者 领
 constexpr std::string_view kLeaderWords = "leader leader's 领导者 领导人 新领导者";
 constexpr std::string_view kPresentWords = "the new current";
 constexpr std::string_view kPastWords = "old former previous stale deposed ex";
+constexpr std::string_view kDownWords =
+    "down crashed offline dead failed stopped killed 宕机 崩溃 已宕机 已崩溃 故障 离线";
 constexpr std::string_view kLogWords = "log logs terms entries 日志";
 constexpr std::string_view kIndexWords = "index indexes indices idx logindex slot position entry 索引 日志索引 下标";
 constexpr std::string_view kCurrentTermWords = "@ currentterm current_term 当前任期";
 constexpr std::string_view kStateWords =
     "commit committed commitindex commit_index lastapplied votedfor voted_for vote nextindex matchindex role state";
 constexpr std::string_view kCaptionWords = "figure fig table question problem exercise 图 表 题 问题";
+
+// Outside a table with borders, fewer numbers that count up do not look like a row of indexes.
+constexpr std::size_t kMinHeaderLength = 3;
 
 std::size_t count_of(Tokens tokens, auto kind_or_words) {
     return static_cast<std::size_t>(
@@ -40,6 +46,12 @@ std::vector<Token> take(std::vector<Token>& tokens, std::size_t begin, std::size
     std::vector<Token> taken(first, last);
     tokens.erase(first, last);
     return taken;
+}
+
+bool counts_up(Tokens cells) {
+    if (cells.empty() || count_of(cells, Number) != cells.size()) return false;
+    const auto breaks_sequence = [](const Token& a, const Token& b) { return b.value() != a.value() + 1; };
+    return std::ranges::adjacent_find(cells, breaks_sequence) == cells.end();
 }
 
 // --- The parts of a row ---
@@ -160,12 +172,18 @@ std::size_t name_size(Tokens row, const CellStyle& style) {
     }
 }
 
-// A remark that only names the row as the leader is used, and so is not listed with the others.
+// A remark that only says that the node leads or is down is used, and so is not listed with the others.
 void add_remark(TypedRow& row, Tokens remark) {
-    if (count_of(remark, Word) == 1 + count_of(remark, kPresentWords) && count_of(remark, kLeaderWords) == 1) {
-        row.is_leader = true;
-    } else {
+    const std::size_t leader_words = count_of(remark, kLeaderWords);
+    const std::size_t down_words = count_of(remark, kDownWords);
+    std::size_t known_words = leader_words + down_words + count_of(remark, kPresentWords);
+    if (down_words > 0) known_words += count_of(remark, kPastWords) + count_of(remark, "is has now follower");
+    if (leader_words + down_words == 0 || count_of(remark, Word) != known_words) {
         row.remarks.push_back(text_of(remark));
+    } else if (down_words > 0) {
+        row.is_down = true;
+    } else {
+        row.is_leader = true;
     }
 }
 
@@ -183,7 +201,7 @@ void add_to_label(TypedRow& row, Tokens tokens) {
 }
 
 bool begins_comment(Tokens cells, std::size_t at) {
-    return is_comment_mark(cells, at) || (at > 0 && cells[at].is("down crashed offline"));
+    return is_comment_mark(cells, at) || (at > 0 && cells[at].is(kDownWords));
 }
 
 // Takes what follows the cells: a comment, words in brackets, or words that begin with a role, a name or "log index".
@@ -199,7 +217,7 @@ void take_ending(TypedRow& row, const CellStyle& style) {
         const bool is_name = first.is(kRoleWords) || first.is(kLogWords) || first.is(kIndexWords) || is_trailing_label;
         const bool is_text = at > 0 && first.gap != Gap::None && (is_aside || is_name) && count_of(rest, Number) == 0;
         if (!is_comment && !is_text) continue;
-        if (is_text && row.label.empty()) {
+        if (is_text && row.label.empty() && !peek(rest, 1).is(kDownWords)) {
             row.is_list_item = is_aside;
             add_to_label(row, rest);
         } else {
@@ -213,6 +231,10 @@ void take_ending(TypedRow& row, const CellStyle& style) {
 // Divides a row into its label, its cells and its remarks.
 TypedRow divide(const std::vector<Token>& tokens, const CellStyle& style, bool all_have_dashes) {
     TypedRow row{.tokens = tokens, .cells = tokens};
+    if (tokens[0].is("#") && tokens.size() > kMinHeaderLength && counts_up(Tokens(tokens).subspan(1))) {
+        row.label = take(row.cells, 0, 1); // the heading of the indexes, and not a comment
+        return row;
+    }
     take_state(row, style);
     std::vector<Token>& rest = row.cells;
     const bool is_bullet = rest.size() > 1 && rest[0].is(Blank) && (all_have_dashes || rest[1].is(Word));
@@ -225,6 +247,8 @@ TypedRow divide(const std::vector<Token>& tokens, const CellStyle& style, bool a
         add_to_label(row, item);
     }
     take_ending(row, style);
+    // As in "S4 crashed: 1 2".
+    if (row.label.size() == 2 && row.label[1].is(kDownWords)) add_remark(row, take(row.label, 1, 2));
     const bool is_called_leader = count_of(row.label, kLeaderWords) > 0 && count_of(row.label, kPastWords) == 0;
     if (is_called_leader || (row.label.size() == 1 && row.label[0].is("l"))) row.is_leader = true;
     return row;
@@ -311,6 +335,7 @@ void join_labels_above(Rows& rows) {
         if (row.current_term) joined.back().current_term = row.current_term;
         joined.back().remarks.insert(joined.back().remarks.end(), row.remarks.begin(), row.remarks.end());
         if (row.is_leader) joined.back().is_leader = true;
+        if (row.is_down) joined.back().is_down = true;
         ++pairs;
     }
     // A single pair is not enough to show this layout.
@@ -349,28 +374,30 @@ bool has_other_headings(Tokens row) {
     return names + states + others == row.size() && (names > 1 || (states > 0 && others > 0));
 }
 
-bool counts_up(Tokens cells) {
-    if (cells.empty() || count_of(cells, Number) != cells.size()) return false;
-    const auto breaks_sequence = [](const Token& a, const Token& b) { return b.value() != a.value() + 1; };
-    return std::ranges::adjacent_find(cells, breaks_sequence) == cells.end();
-}
-
-// Returns whether the row lists the indexes, or nullopt if it may as well be a log.
-std::optional<bool> is_index_row(const TypedRow& row, std::span<const TypedRow> below) {
-    if (!counts_up(row.cells) || row.current_term) return false;
-    if (count_of(row.label, kIndexWords) > 0) return true;
-    const auto all_below = [&](const auto& matches) { return !below.empty() && std::ranges::all_of(below, matches); };
-    const bool is_longest = all_below([&](const TypedRow& other) {
+// Returns whether no other row has more entries.
+bool spans_all(const TypedRow& row, std::span<const TypedRow> others) {
+    return std::ranges::all_of(others, [&](const TypedRow& other) {
         // The lengths are compared in tokens, so a longer row is accepted if some of its tokens may not be entries.
         const bool has_only_numbers = count_of(other.cells, Number) == other.cells.size();
         const bool may_begin_with_label = other.label.empty() && !row.label.empty();
         return other.cells.size() <= row.cells.size() || !has_only_numbers || may_begin_with_label;
     });
-    if (!is_longest || row.cells.size() < 2) return false;
-    // Logs tend to begin alike, so a row whose first two cells match no other row is probably not a log.
-    const bool is_unlike_logs = all_below([&](const TypedRow& other) {
+}
+
+// Logs tend to begin alike, so a row whose first two cells match no other row is probably not a log.
+bool begins_unlike(const TypedRow& row, std::span<const TypedRow> others) {
+    return std::ranges::all_of(others, [&](const TypedRow& other) {
         return peek(other.cells, 0).text != row.cells[0].text || peek(other.cells, 1).text != row.cells[1].text;
     });
+}
+
+// Returns whether the row lists the indexes, or nullopt if it may as well be a log.
+std::optional<bool> is_index_row(const TypedRow& row, std::span<const TypedRow> below) {
+    if (!counts_up(row.cells) || row.current_term) return false;
+    if (count_of(row.label, kIndexWords) > 0 || peek(row.label, 0).is("#")) return true;
+    const auto all_below = [&](const auto& matches) { return std::ranges::all_of(below, matches); };
+    if (below.empty() || !spans_all(row, below) || row.cells.size() < 2) return false;
+    const bool is_unlike_logs = begins_unlike(row, below);
     if (!row.label.empty()) {
         // The heading of the labels, as in "server 1 2 3".
         const bool is_heading = row.label.size() == 1 && (row.label[0].is(kNodeWords) || row.label[0].is(kLogWords) ||
@@ -429,6 +456,41 @@ std::optional<LogsProblem> skip_margin(TypedTable& table, bool is_top) {
     return std::nullopt;
 }
 
+// Returns whether the label is certainly that of a node. A single letter is, if another row has a neighboring one.
+bool has_label_of_node(const TypedRow& row, std::span<const TypedRow> others) {
+    if (row.is_leader || row.is_down || row.current_term) return true;
+    if (count_of(row.label, kRoleWords) + count_of(row.label, kPastWords) + count_of(row.label, kPresentWords) > 0)
+        return true;
+    const std::string label = text_of(row.label);
+    const bool is_letter = label.size() == 1 && row.label[0].is(Word) && !row.is_list_item;
+    if (!is_letter) return names_node(row);
+    return row.label[0].is("a f") || std::ranges::any_of(others, [&](const TypedRow& other) {
+               const std::string other_label = text_of(other.label);
+               return other_label.size() == 1 && std::abs(other_label[0] - label[0]) == 1;
+           });
+}
+
+// Finds a row of indexes whose heading is no known word. It counts up, spans all logs, and is the only row that is not
+// labelled like a node. That is a guess, so the table records it, and also a row that only just fails the test.
+void find_indexes_by_shape(TypedTable& table, bool is_top) {
+    Rows& rows = table.logs;
+    if (rows.size() < 2 || !table.indexes.empty()) return;
+    const TypedRow& row = is_top ? rows.front() : rows.back();
+    const auto others = std::span<const TypedRow>(rows).subspan(is_top ? 1 : 0, rows.size() - 1);
+    if (row.cells.size() < 2 || !counts_up(row.cells) || has_label_of_node(row, others)) return;
+    const bool looks_like_header = row.cells[1].gap == Gap::Column || peek(row.label, 0).is("i");
+    if (row.cells.size() < kMinHeaderLength && !looks_like_header) return;
+    const bool is_unlike_logs = begins_unlike(row, others);
+    if (row.label.empty() && !(is_top && is_unlike_logs)) return;
+
+    const bool is_header = !row.label.empty() && spans_all(row, others) && std::ranges::all_of(others, names_node) &&
+                           (looks_like_header || is_unlike_logs);
+    if (is_header || !table.doubtful_row) table.doubtful_row = DoubtfulRow{text_of(row.tokens), is_header};
+    if (!is_header) return;
+    table.indexes = row.cells;
+    rows.erase(is_top ? rows.begin() : rows.end() - 1);
+}
+
 // Returns a problem if a row among the logs is not the log of one node.
 std::optional<LogsProblem> find_other_meaning(const TypedRow& row, std::size_t number) {
     using ProblemKind = LogsProblem::Kind;
@@ -445,6 +507,14 @@ std::optional<LogsProblem> find_other_meaning(const TypedRow& row, std::size_t n
 
 } // namespace
 
+bool identifies_node(const TypedRow& row) {
+    if (row.label.empty()) return false;
+    const Token& last = row.label.back();
+    const bool means_follower = last.is("f") && !row.is_list_item;
+    return !means_follower && !last.is(kRoleWords) && !last.is(kNodeWords) && !last.is(kLogWords) &&
+           !last.is(kTermWords);
+}
+
 std::variant<TypedTable, LogsProblem> table_of(const std::vector<std::vector<Token>>& rows) {
     const CellStyle style = style_of(rows);
     const bool all_have_dashes = std::ranges::all_of(rows, [](Tokens row) { return row[0].is("-") && row.size() > 1; });
@@ -456,6 +526,8 @@ std::variant<TypedTable, LogsProblem> table_of(const std::vector<std::vector<Tok
     }
     if (const auto problem = take_label_numbers(table.logs)) return *problem;
     join_labels_above(table.logs);
+    for (const bool is_top : {true, false})
+        find_indexes_by_shape(table, is_top);
     for (std::size_t i = 0; i < table.logs.size(); ++i) {
         if (const auto problem = find_other_meaning(table.logs[i], i + 1)) return *problem;
     }

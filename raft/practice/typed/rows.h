@@ -25,12 +25,17 @@ struct TypedRow {
     std::optional<Token> current_term;
     std::vector<std::string> remarks; // whatever else the row has
     bool is_leader = false;           // as in "leader: 1 2", "S1 (leader): 1 2" or "S1: 1 2 <- leader"
+    bool is_down = false;             // as in "S4: 2 (crashed)"
 };
+
+// Returns whether the label belongs to one node only, unlike "follower".
+bool identifies_node(const TypedRow& row);
 
 struct TypedTable {
     std::vector<TypedRow> logs;
     std::vector<Token> indexes;       // the cells of the row of indexes, if there is one
     std::vector<std::string> skipped; // captions, and that row unless it begins after 1
+    std::optional<DoubtfulRow> doubtful_row;
 };
 
 std::variant<TypedTable, LogsProblem> table_of(const std::vector<std::vector<Token>>& rows);
