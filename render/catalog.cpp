@@ -78,22 +78,32 @@ std::string pluralize(std::string_view text, PluralForm form) {
     return result;
 }
 
-Catalog::Catalog(Texts texts)
-    : texts_(std::make_shared<const Texts>(std::move(texts))), after_articles_(words_after_articles(*texts_)) {
-    index_.reserve(texts_->size());
-    for (const Texts::value_type& text : *texts_)
-        index_.push_back({std::hash<std::string_view>{}(text.first), &text});
-    std::ranges::sort(index_, {}, &IndexEntry::hash);
+Catalog::Catalog(Texts texts) {
+    auto shared = std::make_shared<Shared>();
+    shared->texts = std::move(texts);
+    shared->after_articles = words_after_articles(shared->texts);
+    shared->index.reserve(shared->texts.size());
+    for (const Texts::value_type& text : shared->texts)
+        shared->index.push_back({std::hash<std::string_view>{}(text.first), &text});
+    std::ranges::sort(shared->index, {}, &IndexEntry::hash);
+    shared_ = std::move(shared);
+}
+
+Catalog Catalog::with_names(sim::NodeNames names) const {
+    Catalog named = *this;
+    named.names_ = std::move(names);
+    return named;
 }
 
 bool Catalog::has_article_before(std::string_view rest) const {
-    return std::ranges::any_of(after_articles_, [rest](const std::string& words) { return rest.starts_with(words); });
+    return std::ranges::any_of(shared_->after_articles,
+                               [rest](const std::string& words) { return rest.starts_with(words); });
 }
 
 const std::string* Catalog::find(std::string_view key) const {
     const std::size_t hash = std::hash<std::string_view>{}(key);
-    auto entry = std::ranges::lower_bound(index_, hash, {}, &IndexEntry::hash);
-    for (; entry != index_.end() && entry->hash == hash; ++entry) {
+    auto entry = std::ranges::lower_bound(shared_->index, hash, {}, &IndexEntry::hash);
+    for (; entry != shared_->index.end() && entry->hash == hash; ++entry) {
         if (entry->text->first == key) return &entry->text->second;
     }
     return nullptr;

@@ -1,4 +1,5 @@
-// The translated texts of the user interface in one language. The program loads them from assets/i18n.
+// The translated texts of the user interface in one language. The program loads them from assets/i18n. A catalog
+// also knows what the texts about a run call its nodes.
 #pragma once
 
 #include <cstddef>
@@ -10,6 +11,8 @@
 #include <string_view>
 #include <utility>
 #include <vector>
+
+#include "raft/sim/node_names.h"
 
 namespace render {
 
@@ -34,6 +37,10 @@ class Catalog {
     Catalog() : Catalog(Texts{}) {}
     explicit Catalog(Texts texts);
 
+    // Returns the same texts for a run with these names. The copy is cheap.
+    Catalog with_names(sim::NodeNames names) const;
+    const sim::NodeNames& names() const { return names_; }
+
     // The text of a key, or the key itself if it is missing, so that the omission is visible and tests find it.
     std::string_view get(std::string_view key) const;
 
@@ -43,7 +50,7 @@ class Catalog {
                      std::initializer_list<std::pair<std::string_view, std::string_view>> values) const;
 
     bool contains(std::string_view key) const { return find(key) != nullptr; }
-    const Texts& all() const { return *texts_; }
+    const Texts& all() const { return shared_->texts; }
 
     // Returns whether an "A" that is followed by `rest` is the English article, and not the name of node A. It is the
     // article if a text of the catalog has an article before the same words.
@@ -61,9 +68,13 @@ class Catalog {
     // Returns null if the catalog has no such key.
     const std::string* find(std::string_view key) const;
 
-    std::shared_ptr<const Texts> texts_;      // shared, so that the index of a copy stays valid
-    std::vector<IndexEntry> index_;           // sorted by hash
-    std::vector<std::string> after_articles_; // the words from each article to the next placeholder or punctuation
+    struct Shared {
+        Texts texts;
+        std::vector<IndexEntry> index;           // sorted by hash
+        std::vector<std::string> after_articles; // the words from each article to the next placeholder or punctuation
+    };
+    std::shared_ptr<const Shared> shared_;
+    sim::NodeNames names_;
 };
 
 } // namespace render

@@ -145,7 +145,7 @@ void add_variables(const sim::World& world, const View& view, bool with_value, s
         const bool is_up = world.servers[node].up; // a crash loses the volatile variables
         add_field(known.knows_term(node), std::to_string(now.current_term), has_new_term);
         add_field(known.knows_term(node) && known.knows(sim::Detail::VotedFor, node),
-                  has_voted ? node_name(now.voted_for) : "–",
+                  has_voted ? world.config.names.brief(now.voted_for) : "–",
                   now.voted_for != before.voted_for || (has_voted && has_new_term));
         add_field(is_up && known.knows(sim::Detail::Commit, node), std::to_string(now.commit_index),
                   now.commit_index != before.commit_index);
@@ -179,7 +179,7 @@ void add_marks_of_step(const StageCanvas& canvas, const raft::Node* leader, std:
 
 // Adds the row that the card draws, outlines the receiver's cell, and keeps the compared entries in view.
 void add_message_row(const StageCanvas& canvas, const MessageCard& card, std::vector<LogRow>& rows) {
-    LogRow message = message_row_of(card, canvas.themes.normal);
+    LogRow message = message_row_of(card, canvas.themes.normal, canvas.catalog.names());
     const raft::Index compared = card.comparison->receiver_index;
     rows[card.message.to].outline = {compared, message.outline.color};
     const raft::Index named = std::max<raft::Index>(1, card.comparison->named.index);
@@ -192,7 +192,7 @@ std::vector<LegendItem> legend_of(const StageCanvas& canvas, const raft::Node* l
     const sim::World& world = canvas.world;
     std::vector<LegendItem> legend;
     if (leader != nullptr && newest_index(world) > 0) {
-        const std::string name = node_name(leader->id);
+        const std::string name = world.config.names.of(leader->id);
         legend.push_back({LogMarker::Match, canvas.catalog.fill("logs.match_of", {{"leader", name}})});
         if (sim::Capabilities(world).knows(sim::Detail::Next))
             legend.push_back({LogMarker::Next, canvas.catalog.fill("logs.next_of", {{"leader", name}})});

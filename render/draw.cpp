@@ -18,6 +18,12 @@ void write(Scene& scene, Point at, std::string text, const TextFormat& format) {
                                    .color = format.color});
 }
 
+TextFormat fitted(TextFormat format, const std::string& text, float width) {
+    const float fitting = width / std::max(text_width(text, 1, format.weight), 0.1F);
+    format.size = std::max(1.0F, std::min(format.size, fitting));
+    return format;
+}
+
 void write_centered(Scene& scene, Point at, std::string text, const TextFormat& format) {
     write(scene, {at.x, at.y + kCapHeight * crisp_size(format.size) / 2}, std::move(text), format);
 }

@@ -22,6 +22,9 @@ void write(Scene& scene, Point at, std::string text, const TextFormat& format);
 // Like write(), but `at.y` is the middle of the capital letters instead of the baseline.
 void write_centered(Scene& scene, Point at, std::string text, const TextFormat& format);
 
+// Returns the format with a smaller size if the text would be wider than `width`.
+TextFormat fitted(TextFormat format, const std::string& text, float width);
+
 // Draws a cross: two diagonal strokes through `center`, which extend `half_size` pixels to each side.
 void draw_cross(Scene& scene, Point center, float half_size, Stroke stroke);
 

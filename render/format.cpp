@@ -32,10 +32,10 @@ std::string abbreviate_number(std::int64_t number, std::size_t max_digits, std::
     return sign + digits[0] + fraction + "e" + std::to_string(digits.size() - 1);
 }
 
-std::string members_text(const raft::Command& command) {
+std::string members_text(const raft::Command& command, const sim::NodeNames& names) {
     const raft::Configuration configuration = configuration_of(command);
-    const std::string members = names_of(configuration.members);
-    return configuration.is_joint() ? names_of(configuration.old_members) + " → " + members : members;
+    const std::string members = names.compact(configuration.members);
+    return configuration.is_joint() ? names.compact(configuration.old_members) + " → " + members : members;
 }
 
 } // namespace
@@ -48,9 +48,9 @@ std::string brief_number(std::int64_t number) {
     return abbreviate_number(number, /*max_digits=*/4, /*decimals=*/0);
 }
 
-std::string short_command(const raft::Command& command) {
+std::string short_command(const raft::Command& command, const sim::NodeNames& names) {
     if (command.op == raft::Op::Other) return raft::foreign_command_text(command);
-    if (command.op == raft::Op::Members) return members_text(command);
+    if (command.op == raft::Op::Members) return members_text(command, names);
     std::string text(op_name(command.op));
     if (raft::has_number(command.op)) text.append(1, ' ').append(short_number(command.number));
     return text;
@@ -58,7 +58,7 @@ std::string short_command(const raft::Command& command) {
 
 std::string brief_command(const raft::Command& command) {
     if (command.op == raft::Op::Other) return raft::foreign_command_text(command);
-    if (command.op == raft::Op::Members) return members_text(command);
+    if (command.op == raft::Op::Members) return members_text(command, {});
     std::string text(op_name(command.op));
     if (raft::has_number(command.op)) text += " " + brief_number(command.number);
     return text;

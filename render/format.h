@@ -17,8 +17,9 @@ std::string short_number(std::int64_t number);
 // Like short_number, but with at most six characters: "1234", "-1e18".
 std::string brief_number(std::int64_t number);
 
-// "SET 5", "ADD -2", "GET", with the number formatted by short_number or brief_number.
-std::string short_command(const raft::Command& command);
+// "SET 5", "ADD -2", "GET", with the number formatted by short_number or brief_number. Only a
+// configuration needs the names, so they can be left out for the command of a client.
+std::string short_command(const raft::Command& command, const sim::NodeNames& names = {});
 std::string brief_command(const raft::Command& command);
 
 // "1–6": the entries that a snapshot covers.
@@ -30,10 +31,5 @@ std::string seconds(sim::Time time, int decimals);
 // "126 ms", "0.5 ms"; a range is "8–15 ms", or a single number if its ends are equal.
 std::string milliseconds(sim::Time time);
 std::string milliseconds(const sim::Range& range);
-
-// "A", "B" and so on.
-inline std::string node_name(raft::NodeId node) {
-    return {raft::name_of(node)};
-}
 
 } // namespace render

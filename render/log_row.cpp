@@ -51,8 +51,8 @@ LogRow::Removed removed_entries(const sim::World& world, const View& view, raft:
     const raft::Log& log = sim::log_of(server);
     const bool is_restored = removal.first <= log.last_index() && log.at(removal.first) == removal.entries.entries()[0];
     if (is_restored) return {};
-    const auto entry_at = [&removal](raft::Index index) {
-        return symbol_of(removal.entries.entries()[index - removal.first],
+    const auto entry_at = [&removal, &world](raft::Index index) {
+        return symbol_of(removal.entries.entries()[index - removal.first], world.config.names,
                          index <= removal.commit_index ? EntryBorder::Solid : EntryBorder::Dashed);
     };
     return {.first = removal.first,
@@ -68,7 +68,7 @@ LogCell cell_of(const sim::World& world, const View& view, const sim::Authoritat
                 const EntryTarget& target) {
     const sim::Server& server = world.servers[target.node];
     const raft::Index index = target.index;
-    LogCell cell{.entry = symbol_of(sim::log_of(server).at(index), border_of(world, logs, target)),
+    LogCell cell{.entry = symbol_of(sim::log_of(server).at(index), world.config.names, border_of(world, logs, target)),
                  .is_dimmed = !is_emphasized(view, world, target),
                  .has_halo = has_halo(view, world, target)};
     if (const sim::RecentCommit& commit = server.recent.commit; commit.first <= index && index <= commit.last)

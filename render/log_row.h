@@ -69,7 +69,6 @@ struct LogRow {
 
     // Only a table uses the following members.
     bool node_has_halo = false;
-    std::string label = {};            // replaces the symbol of the node
     std::vector<LogNote> remarks = {}; // the first that fits stands after the entries
     std::vector<LogNote> fields = {};  // one for each of LogTableOptions::headers
     raft::Index match_index = 0;       // 0: no marker

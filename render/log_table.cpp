@@ -104,6 +104,7 @@ class TablePainter {
         canvas_.height = (options_.has_markers ? 0.76F : 0.87F) * pitch_;
         canvas_.text_size = (canvas_.view.presenting ? kNormalText : kSmallText) * em_;
         radius_ = std::min(0.46F * pitch_, 0.45F * em_ + 0.21F * pitch_);
+        symbol_width_ = widest([&](const LogRow& row) { return node_symbol_width(name_in(row), radius_); });
     }
 
     // The space after the last column, for the markers that may stand there.
@@ -135,11 +136,13 @@ class TablePainter {
         return width;
     }
 
-    // Returns the width of the nodes or labels before the entries, including the star.
-    float node_column_width() const {
-        const float label_width = widest([&](const LogRow& row) { return note_width(row.label); });
-        return star_width_ + std::max(2.5F * radius_, label_width);
+    std::string name_in(const LogRow& row) const {
+        const sim::NodeNames& names = canvas_.view.catalog->names();
+        return options_.area.width >= kMinWidthForStars * em_ ? names.of(row.node.node) : names.brief(row.node.node);
     }
+
+    // Returns the width of the nodes before the entries, including the star.
+    float node_column_width() const { return star_width_ + symbol_width_ + 0.5F * radius_; }
 
     std::string bar_label() const { return std::string(canvas_.view.catalog->get("logs.committed")); }
 
@@ -299,20 +302,21 @@ class TablePainter {
     void draw_node(const LogRow& row, float y) {
         Scene& scene = table_.scene;
         const Theme& theme = canvas_.theme(row.is_dimmed);
-        if (!row.label.empty()) {
-            write_centered(scene, {entries_x_ - kTextGap * em_, y}, row.label,
-                           {em_, Weight::SemiBold, Align::Right, theme.text});
-            return;
-        }
-        const Point center{table_.bounds.x + indent_ + star_width_ + radius_, y};
+        const Point center{table_.bounds.x + indent_ + star_width_ + symbol_width_ / 2, y};
+        const Rect box = rect_around(center, symbol_width_, 2 * radius_);
         const Target target = NodeTarget{row.node.node};
-        if (row.node_has_halo || (row.has_halo && columns_.columns.empty()))
-            draw_halo(scene, theme, center, radius_, 0.25F * radius_);
-        draw_node_symbol(scene, theme, row.node, center, radius_);
+        if (row.node_has_halo || (row.has_halo && columns_.columns.empty())) {
+            if (box.width > box.height) {
+                draw_halo(scene, theme, grown(box, 0.1F * radius_), em_);
+            } else {
+                draw_halo(scene, theme, center, radius_, 0.25F * radius_);
+            }
+        }
+        draw_node_symbol(scene, theme, row.node, name_in(row), center, radius_, symbol_width_);
         if (canvas_.view.selected == target || canvas_.view.hovered == target)
-            scene.shapes.emplace_back(Circle{center, 1.15F * radius_, kNone, {theme.text, 0.1F * em_}});
-        scene.hits.push_back(
-            {.target = target, .a = center, .b = center, .rect = rect_around(center, 2 * radius_, 2 * radius_)});
+            scene.shapes.emplace_back(
+                Box{grown(box, 0.15F * radius_), 1.15F * radius_, kNone, {theme.text, 0.1F * em_}});
+        scene.hits.push_back({.target = target, .a = center, .b = center, .rect = box});
         if (star_width_ > 0 && row.node.role == DisplayedRole::Leader)
             draw_star(scene, {table_.bounds.x + indent_ + 0.36F * star_width_, y}, 0.42F * em_, theme.leader);
     }
@@ -425,9 +429,10 @@ class TablePainter {
     LogColumns columns_;
     LogColumns with_empty_columns_;
     float em_ = 0;
-    float pitch_ = 0;  // the distance between two rows
-    float radius_ = 0; // of a node
-    float indent_ = 0; // before the star
+    float pitch_ = 0;        // the distance between two rows
+    float radius_ = 0;       // of a node
+    float symbol_width_ = 0; // of a node
+    float indent_ = 0;       // before the star
     float star_width_ = 0;
     float entries_x_ = 0;
     float fields_x_ = 0;

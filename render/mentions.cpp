@@ -85,8 +85,14 @@ bool is_enclosed_letter(std::string_view before, std::string_view after) {
     return false;
 }
 
-bool is_node(std::string_view text, std::size_t at, int nodes, const Catalog* catalog) {
-    if (text[at] < 'A' || text[at] >= 'A' + nodes || is_word_character(text, at + 1)) return false;
+bool may_be_word(const std::string& name) {
+    const bool is_capital = name.size() == 1 && name[0] >= 'A' && name[0] <= 'Z';
+    return !is_capital && name.find_first_of("0123456789(") == std::string::npos;
+}
+
+bool has_node_at(std::string_view text, std::size_t at, const std::string& name, const Catalog* catalog) {
+    if (!text.substr(at).starts_with(name) || is_word_character(text, at + name.size())) return false;
+    if (name.size() > 1) return true;
     const std::string_view before = text.substr(0, at);
     const std::string_view after = text.substr(at + 1);
     if (is_enclosed_letter(before, after)) return false;
@@ -96,7 +102,8 @@ bool is_node(std::string_view text, std::size_t at, int nodes, const Catalog* ca
 }
 
 // Returns the mention that begins at this offset. Its kind is None if there is none.
-Mention mention_at(std::string_view text, std::size_t at, int nodes, const Catalog* catalog) {
+Mention mention_at(std::string_view text, std::size_t at, const std::vector<std::string>& names,
+                   const Catalog* catalog) {
     for (const auto& [word, kind] : kWordsBeforeNumbers) {
         if (text[at] != word[0] || !text.substr(at).starts_with(word)) continue;
         std::size_t first = at + word.size();
@@ -107,13 +114,15 @@ Mention mention_at(std::string_view text, std::size_t at, int nodes, const Catal
                                (text.substr(end).starts_with('.') && is_word_character(text, end + 1));
         if (end > first && !continues) return {kind, std::string(text.substr(at, end - at)), at};
     }
-    return is_node(text, at, nodes, catalog) ? Mention{Mention::Kind::Node, {text[at]}, at} : Mention{};
+    for (const std::string& name : names) {
+        if (text[at] == name[0] && has_node_at(text, at, name, catalog)) return {Mention::Kind::Node, name, at};
+    }
+    return {};
 }
 
 } // namespace
 
 std::uint64_t Mention::number() const {
-    if (kind == Kind::Node) return static_cast<std::uint64_t>(text.front() - 'A');
     std::uint64_t value = 0;
     std::from_chars(text.data() + (text.find(' ') + 1), text.data() + text.size(), value);
     return value;
@@ -124,11 +133,15 @@ bool reads_as_article(std::string_view text, std::size_t at) {
            may_be_article(text.substr(at + 1));
 }
 
-std::vector<Mention> find_mentions(std::string_view text, int nodes, const Catalog* catalog) {
+std::vector<Mention> find_mentions(std::string_view text, const SentenceNodes& nodes, const Catalog* catalog) {
+    std::vector<std::string> names;
+    for (raft::NodeId node = 0; node < nodes.count; ++node) {
+        if (std::string name = nodes.names.of(node); !may_be_word(name)) names.push_back(std::move(name));
+    }
     std::vector<Mention> mentions;
     for (std::size_t at = 0; at < text.size(); ++at) {
         if (follows_word_character(text, at)) continue;
-        if (Mention mention = mention_at(text, at, nodes, catalog); mention.kind != Mention::Kind::None)
+        if (Mention mention = mention_at(text, at, names, catalog); mention.kind != Mention::Kind::None)
             mentions.push_back(std::move(mention));
     }
     return mentions;

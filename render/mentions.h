@@ -18,16 +18,22 @@ struct Mention {
     std::string text = {};  // "B", "SET 5", "term 3"
     std::size_t offset = 0; // in bytes
 
-    // Returns the id of the node, or the term.
+    // Requires a term.
     std::uint64_t number() const;
 
     friend bool operator==(const Mention&, const Mention&) = default;
 };
 
-// Returns the mentions in their order. A node is one of the first `nodes` capital letters, alone and not in quotes or
-// parentheses of its own. If the text is made of a `catalog`'s texts, the catalog knows where "A" is the article.
-// In an author's prose, which has no catalog, the grammar of the next words decides.
-std::vector<Mention> find_mentions(std::string_view text, int nodes, const Catalog* catalog = nullptr);
+// The nodes that a sentence may mention.
+struct SentenceNodes {
+    int count = 0;
+    sim::NodeNames names = {};
+};
+
+// Returns the mentions in their order. A name that may be an ordinary word, such as "old", is never taken for a node,
+// and nor is a letter in quotes or parentheses of its own. If the text is made of a `catalog`'s texts, the catalog
+// knows where "A" is the article. In an author's prose, which has no catalog, the grammar of the next words decides.
+std::vector<Mention> find_mentions(std::string_view text, const SentenceNodes& nodes, const Catalog* catalog = nullptr);
 
 // Returns whether the "A" at this offset begins a sentence, and English grammar allows an article before the next
 // words.

@@ -83,8 +83,8 @@ class CardPainter {
         // The letters in symbols are too small for a projector.
         const int nodes = canvas_.view.presenting ? 0 : canvas_.world.node_count();
         const float close_button = canvas_.view.card_button_height;
-        const Paragraph title = layout_sentence({{card_.title, /*strong=*/true}}, nodes, canvas_.view.font_size,
-                                                area_.width - close_button, &canvas_.catalog);
+        const Paragraph title = layout_sentence({{card_.title, /*strong=*/true}}, {nodes, canvas_.catalog.names()},
+                                                canvas_.view.font_size, area_.width - close_button, &canvas_.catalog);
         const float height = std::max({kCardTitleHeight * em_, close_button, title.height()});
         const Point corner{area_.x, y_ + (height - title.height()) / 2};
         write(canvas_.scene, title, corner, theme_.text);
@@ -93,7 +93,7 @@ class CardPainter {
     }
 
     void draw_entries(const LogGrid& grid) {
-        const LogRow row = message_row_of(card_, theme_);
+        const LogRow row = message_row_of(card_, theme_, canvas_.catalog.names());
         if (row.last == 0 || grid.columns.columns.empty()) return;
         const FreeSpace space(area_);
         LogCanvas cells{canvas_.scene, canvas_.view, canvas_.themes, space};
@@ -188,14 +188,14 @@ float message_card_height(const View& view, float width) {
     return std::max(kCardTitleHeight * em, view.card_button_height) + (body + 2 * kCardPadding) * em + buttons;
 }
 
-LogRow message_row_of(const MessageCard& card, const Theme& theme) {
+LogRow message_row_of(const MessageCard& card, const Theme& theme, const sim::NodeNames& names) {
     const MessageCard::Comparison& comparison = *card.comparison;
     const raft::Index named = comparison.named.index;
     const auto* request = std::get_if<raft::AppendEntries>(&card.message.body);
     LogRow row{.node = {card.message.from}, .last = named + (request == nullptr ? 0 : request->entries.size())};
-    row.cell_at = [request, named, term = comparison.term](raft::Index index) -> LogCell {
+    row.cell_at = [request, named, names, term = comparison.term](raft::Index index) -> LogCell {
         if (request == nullptr || index == named) return {.entry = {term}};
-        return {.entry = symbol_of(request->entries.entries()[static_cast<std::size_t>(index - named - 1)])};
+        return {.entry = symbol_of(request->entries.entries()[static_cast<std::size_t>(index - named - 1)], names)};
     };
     row.message = comparison.named;
     row.outline = {named, color_of(comparison.verdict, theme)};

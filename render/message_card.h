@@ -54,7 +54,7 @@ struct MessageCard {
 float message_card_height(const View& view, float width);
 
 // Returns the message's entries as a row of the table. It refers to the card, which must have a comparison.
-LogRow message_row_of(const MessageCard& card, const Theme& theme);
+LogRow message_row_of(const MessageCard& card, const Theme& theme, const sim::NodeNames& names);
 
 // Draws View::message_card, and sets Scene::card. `grid` is that of the table of logs.
 void draw_message_card(const StageCanvas& canvas, Rect area, LogGrid grid);

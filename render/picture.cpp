@@ -58,7 +58,8 @@ Scene timeline_part(const history::History& history, sim::Time at, const View& v
 
 // Uses the largest font size, at least `min_size`, at which the text fits into a third of the picture. Truncates text
 // that does not fit into half of it.
-Paragraph layout_narration(const std::vector<TextRun>& narration, int nodes, float em, float min_size, Rect area) {
+Paragraph layout_narration(const std::vector<TextRun>& narration, const SentenceNodes& nodes, float em, float min_size,
+                           Rect area) {
     Paragraph paragraph;
     for (const float scale : {1.25F, 1.0F, 0.8F, 0.65F}) {
         if (scale * em < min_size) break;
@@ -81,8 +82,8 @@ Scene narration_part(const Paragraph& narration, const sim::World& world, const 
 }
 
 // Returns the text in the largest size, up to `size`, at which it is at most `height` high.
-Paragraph layout_fitted(const std::vector<TextRun>& text, int nodes, const Catalog* catalog, float size, float width,
-                        float height) {
+Paragraph layout_fitted(const std::vector<TextRun>& text, const SentenceNodes& nodes, const Catalog* catalog,
+                        float size, float width, float height) {
     constexpr float kShrink = 0.9F;
     constexpr float kMinSize = 6;
     Paragraph paragraph = layout_sentence(text, nodes, size, width, catalog);
@@ -99,13 +100,13 @@ Scene caption_part(const PictureTexts& texts, const sim::World& world, const Vie
     const float width = std::max(em, area.width - 4 * em);
     const Rect upper{area.x, area.y, area.width, 0.6F * area.height};
     const Paragraph text =
-        layout_fitted(texts.narration, world.node_count(), view.catalog, 1.4F * em, width, upper.height);
+        layout_fitted(texts.narration, nodes_of(world), view.catalog, 1.4F * em, width, upper.height);
     Scene scene = narration_part(text, world, view, upper);
     const Rect lower{area.x, upper.bottom(), area.width, area.height - upper.height};
     scene.area = area;
     scene.shapes.insert(scene.shapes.begin(),
                         Box{.rect = area, .rounding = 0, .fill = view.theme->surface, .stroke = {}});
-    const Paragraph note = layout_fitted(*texts.note, world.node_count(), view.catalog, em, width, lower.height);
+    const Paragraph note = layout_fitted(*texts.note, nodes_of(world), view.catalog, em, width, lower.height);
     write(scene, note, {area.x + 2 * em, lower.y}, view.theme->muted_text);
     draw_symbols(scene, note, {area.x + 2 * em, lower.y}, *view.theme, &world);
     return scene;
@@ -135,7 +136,7 @@ std::vector<Scene> picture(const history::History& history, const sim::World& wo
     if (!view.presenting) large.font_size = 1.2F * view.font_size;
     const float em = large.font_size;
 
-    const int nodes_with_symbols = texts.has_symbols ? world.node_count() : 0;
+    const SentenceNodes nodes_with_symbols = texts.has_symbols ? nodes_of(world) : SentenceNodes();
     const float min_narration_size = view.presenting ? em : 0;
     const Paragraph narration = layout_narration(texts.narration, nodes_with_symbols, em, min_narration_size, area);
     float narration_height = narration.line_count > 0 ? narration.height() + 1.6F * em : 0;

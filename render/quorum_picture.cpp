@@ -51,8 +51,9 @@ Scene quorum_picture(std::span<const QuorumRow> rows, int nodes, const View& vie
                                           .fill = theme.sunken,
                                           .stroke = {theme.text, em * 0.1F}});
         }
-        write(scene, {x, baseline(0)}, node_name(node),
-              {em * kSmallText, common ? Weight::Bold : Weight::SemiBold, Align::Center, theme.text});
+        const std::string name = view.catalog->names().brief(node);
+        const TextFormat format{em * kSmallText, common ? Weight::Bold : Weight::SemiBold, Align::Center, theme.text};
+        write(scene, {x, baseline(0)}, name, fitted(format, name, std::min(0.9F * pitch, 1.35F * em)));
         for (std::size_t row = 0; row < rows.size(); ++row) {
             const bool is_member = rows[row].nodes.contains(node);
             scene.shapes.emplace_back(Circle{.center = {x, center_y(row + 1)},

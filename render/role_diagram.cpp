@@ -292,10 +292,10 @@ void draw_token(const Diagram& diagram, raft::NodeId node, Point center) {
     }
     shapes.emplace_back(Circle{center, radius, theme.surface, {}});
     shapes.emplace_back(Circle{center, radius - diagram.em(0.1F), kNone, state_border(diagram, role)});
-    const float size = crisp_size(diagram.em(kSmallText));
-    write(diagram.scene, {center.x, center.y + 0.5F * kCapHeight * size}, node_name(node),
-          {diagram.em(kSmallText), Weight::Bold, Align::Center,
-           role == DisplayedRole::Stopped ? theme.muted_text : theme.text});
+    const std::string name = diagram.world.config.names.brief(node);
+    const Color color = role == DisplayedRole::Stopped ? theme.muted_text : theme.text;
+    write_centered(diagram.scene, center, name,
+                   fitted({diagram.em(kSmallText), Weight::Bold, Align::Center, color}, name, 1.5F * radius));
     if (server.paused) { // the pause icon at the lower right, as on the stage
         const Point at = center + Point{0.75F * radius, 0.75F * radius};
         shapes.emplace_back(Circle{at, diagram.em(0.31F), theme.text, {}});

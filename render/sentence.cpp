@@ -21,7 +21,7 @@ constexpr float kTermText = 0.93F;
 constexpr float kCommandText = 0.78F;
 
 float symbol_width(Mention::Kind kind, std::string_view text, float size) {
-    if (kind == Mention::Kind::Node) return kSymbolHeight * size;
+    if (kind == Mention::Kind::Node) return node_symbol_width(text, kSymbolHeight * size / 2);
     if (kind == Mention::Kind::Term) return term_plate(std::string(text), {}, kTermText * size).width;
     constexpr raft::Term kWidestDigit = 4;
     return entry_width({kWidestDigit, std::string(text)}, kSymbolHeight * size, kCommandText * size);
@@ -51,7 +51,7 @@ std::optional<EntrySymbol> only_entry_with(const sim::World& world, std::string_
                 const sim::EntryId id{first_index + i, entries[i].term};
                 if (found && id != found_id) return std::nullopt;
                 found_id = id;
-                if (!found) found = symbol_of(entries[i]);
+                if (!found) found = symbol_of(entries[i], world.config.names);
                 // The border is solid as soon as one node knows that the entry is committed.
                 if (!is_removed && found->border != EntryBorder::Solid)
                     found->border = border_of(world, sim::AuthoritativeLog(world), {server.node.id, id.index});
@@ -97,11 +97,20 @@ void draw_command(Scene& scene, const Theme& theme, const std::string& command, 
     write_centered(scene, box.center(), command, {kTermText * size, Weight::SemiBold, Align::Center, theme.text});
 }
 
+NodeSymbol symbol_of_name(const sim::World* world, const std::string& name) {
+    for (raft::NodeId node = 0; world != nullptr && node < world->node_count(); ++node) {
+        if (world->config.names.of(node) == name) return symbol_of(*world, node);
+    }
+    return {};
+}
+
 } // namespace
 
-std::vector<TextRun> with_symbols(const std::vector<TextRun>& runs, int nodes, const Catalog* catalog) {
+std::vector<TextRun> with_symbols(const std::vector<TextRun>& runs, const SentenceNodes& nodes,
+                                  const Catalog* catalog) {
     const std::string text = raft::join(runs, "", &TextRun::text);
-    const std::vector<Mention> mentions = nodes > 0 ? find_mentions(text, nodes, catalog) : std::vector<Mention>{};
+    const std::vector<Mention> mentions =
+        nodes.count > 0 ? find_mentions(text, nodes, catalog) : std::vector<Mention>{};
     std::vector<TextRun> split;
     std::size_t offset = 0; // of `rest` in `text`
     for (TextRun rest : runs) {
@@ -126,7 +135,7 @@ float symbol_advance(const TextRun& symbol, float size) {
     return symbol_width(symbol.symbol, symbol.text, size) + 2 * kSymbolMargin * size;
 }
 
-Paragraph layout_sentence(const std::vector<TextRun>& runs, int nodes, float size, float width,
+Paragraph layout_sentence(const std::vector<TextRun>& runs, const SentenceNodes& nodes, float size, float width,
                           const Catalog* catalog) {
     const std::vector<TextRun> split = with_symbols(runs, nodes, catalog);
     return layout_paragraph(split, size, width, [crisp = crisp_size(size)](const TextRun& run) {
@@ -145,10 +154,8 @@ void draw_symbols(Scene& scene, const Paragraph& sentence, Point corner, const T
         } else if (mention.kind == Mention::Kind::Entry) {
             draw_command(scene, theme, mention.text, box, sentence.size, is_request(sentence, piece) ? nullptr : world);
         } else {
-            const auto node = static_cast<raft::NodeId>(mention.number());
-            const bool is_known = world != nullptr && node < world->node_count();
-            draw_node_symbol(scene, theme, is_known ? symbol_of(*world, node) : NodeSymbol{node}, box.center(),
-                             box.width / 2);
+            draw_node_symbol(scene, theme, symbol_of_name(world, mention.text), mention.text, box.center(),
+                             kSymbolHeight * sentence.size / 2, box.width);
         }
     }
 }

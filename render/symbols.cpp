@@ -31,9 +31,11 @@ float term_size_for(float height, float text_size) {
 
 // Writes bold text in the middle of the box, smaller than `size` if it is too wide.
 void write_to_fit(Scene& scene, Rect box, const std::string& text, float size, Color color) {
-    const float fitting = box.width / std::max(text_width(text, 1, Weight::Bold), 0.1F);
-    write_centered(scene, box.center(), text,
-                   {std::max(1.0F, std::min(size, fitting)), Weight::Bold, Align::Center, color});
+    write_centered(scene, box.center(), text, fitted({size, Weight::Bold, Align::Center, color}, text, box.width));
+}
+
+float node_name_size(float radius) {
+    return std::min(1.42F * radius, 20 + 0.6F * radius);
 }
 
 Stroke entry_stroke(const Theme& theme, const EntrySymbol& entry, Rect box) {
@@ -56,11 +58,16 @@ Stroke node_stroke(const NodeSymbol& node, Color color, float width) {
     return {color, node.role == DisplayedRole::Leader ? 2.3F * width : width};
 }
 
+Color node_fill(const Theme& theme, const NodeSymbol& node) {
+    const bool is_hollow = node.role == DisplayedRole::Follower && !node.is_member;
+    return is_hollow ? theme.background : colors_of(theme, node.role).fill;
+}
+
 } // namespace
 
-EntrySymbol symbol_of(const raft::Entry& entry, EntryBorder border) {
+EntrySymbol symbol_of(const raft::Entry& entry, const sim::NodeNames& names, EntryBorder border) {
     return {.term = entry.term,
-            .command = short_command(entry.command),
+            .command = short_command(entry.command, names),
             .is_configuration = entry.command.op == raft::Op::Members,
             .border = border};
 }
@@ -133,20 +140,33 @@ NodeSymbol symbol_of(const sim::World& world, raft::NodeId node) {
 void draw_node_body(Scene& scene, const Theme& theme, const NodeSymbol& node, Point center, float radius,
                     float line_width) {
     const RoleColors colors = colors_of(theme, node.role);
-    const bool is_hollow = node.role == DisplayedRole::Follower && !node.is_member;
     scene.shapes.emplace_back(
-        Circle{center, radius, is_hollow ? theme.background : colors.fill, node_stroke(node, colors.line, line_width)});
+        Circle{center, radius, node_fill(theme, node), node_stroke(node, colors.line, line_width)});
     if (node.role != DisplayedRole::Stopped) return;
     const Stroke hatching{faded(colors.line, 0.3F), std::max(1.0F, 0.7F * line_width)};
     scene.shapes.emplace_back(
         Circle{.center = center, .radius = radius, .fill = kNone, .stroke = hatching, .hatched = true});
 }
 
-void draw_node_symbol(Scene& scene, const Theme& theme, const NodeSymbol& node, Point center, float radius) {
-    draw_node_body(scene, theme, node, center, radius, 0.7F + 0.035F * radius);
-    const Color color = node.role == DisplayedRole::Leader ? theme.leader_text : theme.text;
-    const float size = std::min(1.42F * radius, 20 + 0.6F * radius);
-    write_centered(scene, center, node_name(node.node), {size, Weight::Bold, Align::Center, color});
+void draw_node_symbol(Scene& scene, const Theme& theme, const NodeSymbol& node, const std::string& name, Point center,
+                      float radius, float width) {
+    const float line_width = 0.7F + 0.035F * radius;
+    const Rect box = rect_around(center, std::max(width, 2 * radius), 2 * radius);
+    const bool is_circle = box.width < box.height + 1;
+    Color color = node.role == DisplayedRole::Leader ? theme.leader_text : theme.text;
+    if (is_circle) {
+        draw_node_body(scene, theme, node, center, radius, line_width);
+    } else {
+        const Stroke border = node_stroke(node, colors_of(theme, node.role).line, line_width);
+        scene.shapes.emplace_back(Box{box, radius, node_fill(theme, node), border});
+        if (node.role == DisplayedRole::Stopped) color = theme.muted_text; // in place of the hatching
+    }
+    write_to_fit(scene, grown(box, -0.2F * radius), name, node_name_size(radius), color);
+}
+
+float node_symbol_width(std::string_view name, float radius) {
+    if (name.size() == 1) return 2 * radius;
+    return std::max(2 * radius, text_width(name, node_name_size(radius), Weight::Bold) + 0.8F * radius);
 }
 
 } // namespace render

@@ -23,7 +23,7 @@ struct EntrySymbol {
     EntryBorder border = EntryBorder::Plain;
     float flash = 0; // 0 to 1: the border is thicker, because the node has just learned of the commit
 };
-EntrySymbol symbol_of(const raft::Entry& entry, EntryBorder border = EntryBorder::Plain);
+EntrySymbol symbol_of(const raft::Entry& entry, const sim::NodeNames& names, EntryBorder border = EntryBorder::Plain);
 
 // Returns the width that the entry needs in a box of this height. `text_size` is the font size of the command, and the
 // minimum for the term.
@@ -53,7 +53,11 @@ NodeSymbol symbol_of(const sim::World& world, raft::NodeId node);
 // Draws the fill and the border of a node of any size. `line_width` is that of a follower's border.
 void draw_node_body(Scene& scene, const Theme& theme, const NodeSymbol& node, Point center, float radius,
                     float line_width);
-// Draws a small node with only its name.
-void draw_node_symbol(Scene& scene, const Theme& theme, const NodeSymbol& node, Point center, float radius);
+// Draws a small node with only its name. It is a circle, unless `width` is more than its diameter. The name shrinks to
+// fit.
+void draw_node_symbol(Scene& scene, const Theme& theme, const NodeSymbol& node, const std::string& name, Point center,
+                      float radius, float width = 0);
+// Returns the width at which the name need not shrink.
+float node_symbol_width(std::string_view name, float radius);
 
 } // namespace render

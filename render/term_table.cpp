@@ -39,8 +39,8 @@ LogNote detail_field(const TermTable& table, const TermTable::Row& row, const Vi
     const Theme& theme = *view.theme;
     if (row.voters) {
         if (row.voters->empty()) return {std::string(view.catalog->get("exam.no_majority")), theme.muted_text};
-        if (table.labels.empty()) return {raft::names_of(*row.voters), theme.leader_text};
-        // A list of labels would be wider than the logs.
+        if (view.catalog->names().are_letters()) return {raft::names_of(*row.voters), theme.leader_text};
+        // A list of names would be wider than the logs.
         return {std::to_string(row.voters->size()) + " / " + std::to_string(table.rows.size()), theme.leader_text};
     }
     if (!row.note_key.empty()) return {std::string(view.catalog->get(row.note_key)), theme.muted_text};
@@ -63,7 +63,6 @@ LogRow to_log_row(const TermTable& table, const TermTable::Row& row, const View&
     const Theme& theme = *view.theme;
     const bool has_placeholder = row.terms.size() < table.growable_to;
     LogRow log_row{.node = {row.node}, .last = row.terms.size() + (has_placeholder ? 1 : 0)};
-    if (!table.labels.empty()) log_row.label = table.labels[row.node];
     log_row.message = row.message;
     log_row.outline = {row.compared, theme.accent};
     if (row.is_leader) log_row.node.role = DisplayedRole::Leader;

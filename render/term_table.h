@@ -29,7 +29,6 @@ struct TermTable {
     std::vector<Row> rows;
     std::optional<std::vector<raft::Term>> safe = {}; // the entries that cannot be lost
     raft::Index growable_to = 0;                      // a shorter log ends with a cell for a new entry
-    std::vector<std::string> labels = {};             // by node; they replace the letters
 };
 
 // The scene begins at the origin and is at most as large as `space`, unless the cells would become too small to read.

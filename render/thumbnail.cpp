@@ -102,7 +102,8 @@ void draw_thumbnail_logs(Scene& scene, const sim::World& world, const Theme& the
     const Point extent{pitch.x * static_cast<float>(columns), pitch.y * static_cast<float>(rows.size() - 1)};
     Point at = scene.area.center() - extent * 0.5F;
     for (const raft::NodeId node : rows) {
-        draw_node_symbol(scene, theme, symbol_of(world, node), at - Point{pitch.x * 0.1F, 0}, pitch.x * 0.5F);
+        draw_node_symbol(scene, theme, symbol_of(world, node), world.config.names.brief(node),
+                         at - Point{pitch.x * 0.1F, 0}, pitch.x * 0.5F);
         const raft::Log& log = sim::log_of(world.servers[node]);
         for (raft::Index index = last - columns + 1; index <= log.last_index(); ++index) {
             const Point center{at.x + pitch.x * static_cast<float>(index + columns - last), at.y};
@@ -158,7 +159,7 @@ void draw_thumbnail_nodes(Scene& scene, const sim::World& world, const Theme& th
             scene.shapes.emplace_back(Line{client, position(node), {theme.client, 1.5F * line_width}});
             scene.shapes.emplace_back(Circle{client, height * 0.07F, theme.surface, {theme.client, 2 * line_width}});
         }
-        draw_node_symbol(scene, theme, symbol_of(world, node), position(node), radius);
+        draw_node_symbol(scene, theme, symbol_of(world, node), world.config.names.brief(node), position(node), radius);
         // At this size, hatching alone is too faint.
         if (!world.servers[node].up)
             strike_through(scene, theme, rect_around(position(node), 1.5F * radius, 1.5F * radius));

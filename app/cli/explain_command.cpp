@@ -9,6 +9,7 @@
 #include "app/framework/text/short_text.h"
 #include "app/play/files/open_document.h"
 #include "raft/core/join.h"
+#include "raft/file/text/name_text.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 
@@ -19,8 +20,8 @@ struct ExplainOptions {
     std::string file;
     sim::Time at = 0;
     std::optional<std::size_t> why_not; // index in why::kClaimNames; nullopt: explain the newest event
-    std::optional<raft::NodeId> node;
-    std::optional<raft::NodeId> candidate;
+    std::optional<std::string> node;
+    std::optional<std::string> candidate;
     std::optional<raft::Index> entry;
     std::optional<raft::ClientId> client;
     std::optional<sim::MessageId> message;
@@ -38,12 +39,14 @@ std::size_t as_claim_index(const Argument& argument) {
     return static_cast<std::size_t>(found - why::kClaimNames.begin());
 }
 
-raft::NodeId as_node(const Argument& argument) {
-    const std::string_view name = argument.text;
-    if (name.size() != 1 || name[0] < 'A' || name[0] >= 'A' + raft::kMaxNodes) {
-        argument.reject("a node's letter, such as A");
-    }
-    return static_cast<raft::NodeId>(name[0] - 'A');
+// Returns nullopt if the option is not given.
+std::optional<raft::NodeId> node_of_option(const char* option, const std::optional<std::string>& name,
+                                           const sim::World& world) {
+    if (!name) return std::nullopt;
+    const sim::NodeNames& names = world.config.names;
+    if (const auto node = file::find_node(*name, raft::kMaxNodes, names)) return node;
+    throw OptionError{option, "is \"" + file::printable(*name) + "\", expected a node, " +
+                                  file::expected_nodes(world.node_count(), names)};
 }
 
 // Clamps a number that is too large to an id that no client can have.
@@ -55,14 +58,16 @@ raft::ClientId as_client(const Argument& argument) {
 struct ClaimSubject {
     const sim::World& world;
     const ExplainOptions& options;
+    std::optional<raft::NodeId> given_node = node_of_option("--node", options.node, world);
+    std::optional<raft::NodeId> given_candidate = node_of_option("--candidate", options.candidate, world);
 
-    raft::NodeId node() const { return options.node.value_or(sim::leader_even_if_paused(world).value_or(0)); }
+    raft::NodeId node() const { return given_node.value_or(sim::leader_even_if_paused(world).value_or(0)); }
     raft::Index entry() const {
         if (options.entry) return *options.entry;
         return node() < world.servers.size() ? sim::log_of(world.servers[node()]).last_index() : 0;
     }
     raft::NodeId candidate() const {
-        if (options.candidate) return *options.candidate;
+        if (given_candidate) return *given_candidate;
         const auto is_candidate = [](const sim::Server& server) {
             return server.up && server.node.role == raft::Role::Candidate;
         };
@@ -142,22 +147,23 @@ std::string inapplicable_claim_message(const why::Claim& claim, const sim::World
 int explain_run(const ExplainOptions& options) {
     const auto loaded_languages = load_languages_requiring(options.language);
     if (const int* code = std::get_if<int>(&loaded_languages)) return *code;
-    const Language& language = *std::get<Languages>(loaded_languages).find(options.language);
     show_reading(options.file);
     auto loaded = load_scenario(options.file);
     if (const auto* problem = std::get_if<file::Problem>(&loaded)) return report_bad_input(options.file, *problem);
     report_notes(options.file, std::get<file::Scenario>(loaded).config);
     Session session(std::get<file::Scenario>(loaded));
+    const Language& language =
+        std::get<Languages>(loaded_languages).get(options.language, session.world().config.names);
     seek(session, options);
     show_progress("explaining");
 
-    if (options.node && *options.node >= session.world().node_count()) {
+    const ClaimSubject subject{session.world(), options};
+    if (subject.node() >= session.world().node_count()) {
         return report_bad_usage("--node", "is not in this cluster of " + std::to_string(session.world().node_count()) +
                                               ", expected one of its nodes");
     }
     std::optional<why::Claim> claim;
     if (options.why_not) {
-        const ClaimSubject subject{session.world(), options};
         claim = why::make_claim(*options.why_not, {.node = subject.node(),
                                                    .candidate = subject.candidate(),
                                                    .index = subject.entry(),
@@ -171,7 +177,7 @@ int explain_run(const ExplainOptions& options) {
         return report_bad_usage("--why-not", inapplicable_claim_message(*claim, session.world(), options.at));
     }
     std::optional<render::Target> selected;
-    if (options.node) selected = render::NodeTarget{*options.node};
+    if (options.node) selected = render::NodeTarget{subject.node()};
     return print(text_of(why_report(session, claim, selected, language), language.catalog), kExitSuccess);
 }
 
@@ -185,9 +191,9 @@ void add_explain(Subcommand& program) {
     command.option("--why-not", "WHAT",
                    "Explain why this is not true: " + claim_names() + " (default: explain the latest event)",
                    options.why_not, as_claim_index);
-    command.option("--node", "NODE", "The node to ask about (default: the leader)", options.node, as_node);
+    command.option("--node", "NODE", "The node to ask about (default: the leader)", options.node);
     command.option("--entry", "N", "The log entry to ask about (default: the last)", options.entry, as_unsigned);
-    command.option("--candidate", "NODE", "The candidate, for --why-not voted", options.candidate, as_node);
+    command.option("--candidate", "NODE", "The candidate, for --why-not voted", options.candidate);
     command.option("--client", "N", "The client, for --why-not answered", options.client, as_client);
     command.option("--message", "N", "The message number, for --why-not arrived", options.message, as_unsigned);
     command.option("--lang", "LANG", "en, zh … (default: en)", options.language);

@@ -150,7 +150,8 @@ int explore_cluster(const ExploreOptions& options) {
         const bool has_write_failed = written != code;
         if (has_write_failed || options.out == "-") return written;
     }
-    return print(search_report(explorer, catalog), code);
+    const sim::NodeNames names = has_found ? explorer.finding()->scenario.config.names : sim::NodeNames();
+    return print(search_report(explorer, catalog.with_names(names)), code);
 }
 
 } // namespace

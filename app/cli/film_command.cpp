@@ -205,7 +205,8 @@ int record_film(const FilmOptions& options, const FilmWriterFactory& start_film)
     if (const auto* error = std::get_if<std::string>(&started)) return report_bad_input(options.out, "film", *error);
     FilmWriter& writer = *std::get<std::unique_ptr<FilmWriter>>(started);
     for (std::size_t i = 0; i < parts.size(); ++i) {
-        if (const auto code = record_part(parts[i], moments[i], options, catalog, writer, frames)) return *code;
+        const render::Catalog named = catalog.with_names(parts[i].subject.run.config().names);
+        if (const auto code = record_part(parts[i], moments[i], options, named, writer, frames)) return *code;
     }
     show_progress("encoding");
     if (const auto error = writer.finish()) return report_bad_input(options.out, "film", *error);

@@ -100,7 +100,7 @@ file::Json cluster_answers_json(const practice::Logs& logs, const practice::Poss
         const raft::NodeSet voters = practice::voters_of(logs, node);
         if (!practice::is_majority(logs, voters)) continue;
         for (const char name : raft::names_of(voters))
-            electable[render::node_name(node)].push_back(std::string(1, name));
+            electable[sim::NodeNames().of(node)].push_back(std::string(1, name));
     }
     const std::optional<bool> is_possible = possibility.is_possible();
     return {{"possible", is_possible ? file::Json(*is_possible) : file::Json()},
@@ -119,8 +119,8 @@ std::string json_of(const practice::TypedLogs& typed, const LogsAnswers& answers
     }
     if (typed.assumed_entries > 0) json["assumed_entries"] = typed.assumed_entries;
     if (answers.repair) {
-        json["repair"] = {{"leader", render::node_name(answers.repair_nodes.leader)},
-                          {"follower", render::node_name(answers.repair_nodes.follower)},
+        json["repair"] = {{"leader", sim::NodeNames().of(answers.repair_nodes.leader)},
+                          {"follower", sim::NodeNames().of(answers.repair_nodes.follower)},
                           {"rejected", answers.repair->rejected},
                           {"kept", answers.repair->kept}};
     }
@@ -133,23 +133,22 @@ std::string json_of(const practice::TypedLogs& typed, const LogsAnswers& answers
 
 std::string report_of(const practice::TypedLogs& typed, const LogsAnswers& answers, const render::Catalog& catalog) {
     const practice::Logs& logs = answers.cluster.logs;
-    const practice::Labels& labels = answers.cluster.labels;
     const practice::Possibility& possibility = answers.possibility;
     const practice::Caveats caveats = practice::caveats_of(logs, possibility);
-    std::string report = assumptions_text(logs, typed.logs.size(), catalog, labels) + '\n';
+    std::string report = assumptions_text(logs, typed.logs.size(), catalog) + '\n';
     const auto add = [&](std::string_view question_key, const std::string& answer) {
         report += '\n' + std::string(catalog.get(question_key)) + '\n' + answer + '\n';
     };
     if (answers.repair)
-        add("quiz.kind_repair", repair_text(*answers.repair, answers.repair_nodes.follower, logs, catalog, labels));
+        add("quiz.kind_repair", repair_text(*answers.repair, answers.repair_nodes.follower, logs, catalog));
     const std::string verdict = catalog.fill("story.sentence", {{"what", possibility_verdict(possibility, catalog)}});
-    const std::string reason = possibility_reason(possibility, caveats, logs, catalog, labels);
+    const std::string reason = possibility_reason(possibility, caveats, logs, catalog);
     add("quiz.kind_possible", verdict + std::string(catalog.get("language.sentence_separator")) + reason);
-    add("quiz.kind_electable", electable_text(logs, catalog, labels));
+    add("quiz.kind_electable", electable_text(logs, catalog));
     // The explanation of how an entry can be lost continues the run that produces the logs. That run may end in higher
     // terms than the typed ones.
     if (!possibility.obstacle) {
-        add("quiz.kind_safe", safe_text(possibility.run ? possibility.run->logs : logs, caveats, catalog, labels));
+        add("quiz.kind_safe", safe_text(possibility.run ? possibility.run->logs : logs, caveats, catalog));
     }
     return table_text(typed, catalog) + '\n' + lesson::strip_markup(report);
 }
@@ -175,7 +174,9 @@ int answer(const LogsOptions& options) {
     }
     const std::string notes = reading_notes(typed, catalog);
     if (options.json && !notes.empty()) report_notes("LOG", std::array{notes});
-    return print(options.json ? json_of(typed, answers) : report_of(typed, answers, catalog), kExitSuccess);
+    return print(options.json ? json_of(typed, answers)
+                              : report_of(typed, answers, catalog.with_names(sim::NodeNames(answers.cluster.labels))),
+                 kExitSuccess);
 }
 
 } // namespace

@@ -126,7 +126,7 @@ std::string summary_of(const CheckedRun& checked_run, const file::Scenario& scen
         width = std::max(width, names.of(server.node.id).size());
     for (const sim::Server& server : world.servers) {
         text += fmt::format("{:{}}  {}", names.of(server.node.id), width, state_text(server, world));
-        if (const std::string original = name_in_trace(world, server.node.id); !original.empty())
+        if (const std::string original = name_in_trace(world, server.node.id, names); !original.empty())
             text += "  = " + original;
         text += '\n';
     }

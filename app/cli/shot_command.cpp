@@ -50,7 +50,8 @@ int write_shot(const ShotOptions& options, const PngPainter& paint_png) {
     play_to(subject.run, subject.at, {options.step ? "--beat" : "--at", options.max_events});
     show_progress("painting");
     const sim::World& world = subject.run.at(subject.at);
-    render::View view = view_of(options.style, catalog, subject.speed);
+    const render::Catalog named = catalog.with_names(world.config.names);
+    render::View view = view_of(options.style, named, subject.speed);
     view.motion = render::Motion{render::Pause::settled_at(subject.at)};
     const auto scenes = picture_of(subject, world, view, options.style);
 

@@ -57,7 +57,7 @@ std::string reviewed_moves_html(const TaskReview& review) {
     if (review.moves.empty()) return {};
     std::string html = "<ol>\n";
     for (const std::string& move : review.moves)
-        html += "<li>" + html_of(move, raft::kMaxNodes) + "</li>\n";
+        html += "<li>" + html_of(move, {raft::kMaxNodes}) + "</li>\n";
     return html + "</ol>\n";
 }
 

@@ -43,7 +43,7 @@ std::string html_document(const std::string& language, std::string_view title, s
 std::string paragraph_html(std::string_view text, const std::string& css_class) {
     if (text.empty()) return {};
     const std::string start_tag = css_class.empty() ? "<p>" : "<p class=\"" + css_class + "\">";
-    return start_tag + html_of(text, raft::kMaxNodes) + "</p>\n";
+    return start_tag + html_of(text, {raft::kMaxNodes}) + "</p>\n";
 }
 
 render::TermTable printed_table_of(const practice::Quiz& quiz) {
@@ -62,7 +62,7 @@ std::string table_html(const render::TermTable& table) {
     std::string body;
     for (const render::TermTable::Row& row : table.rows) {
         columns = std::max(columns, row.terms.size());
-        body += "<tr><th>" + html_of(render::node_name(row.node), raft::kMaxNodes) + "</th>";
+        body += "<tr><th>" + html_of(sim::NodeNames().of(row.node), {raft::kMaxNodes}) + "</th>";
         for (const raft::Term term : row.terms)
             body += "<td class=\"" + term_class(term) + "\">" + std::to_string(term) + "</td>";
         body += "</tr>\n";

@@ -199,7 +199,7 @@ TaskReview review_task(const practice::Assignment& assignment, const MarkRow& ro
     if (outcome == TaskOutcome::Changed) {
         review.findings.emplace_back(language.catalog.get("review.changed"));
     } else if (std::holds_alternative<lesson::Challenge>(exercise.task.what)) {
-        review_challenge(exercise, answer, language, review);
+        review_challenge(exercise, answer, language.with_names(exercise.setup.config.names), review);
     } else {
         review_questions(practice::quizzes_of(assignment, exercise, row.hand_in.student), answer, language.catalog,
                          review);

@@ -54,7 +54,7 @@ struct Block {
     void add(const std::string& paragraph, std::string_view text) {
         if (text.empty()) return;
         const render::Paragraph layout =
-            render::layout_sentence(text_runs(text), raft::kMaxNodes, kFontSize, kColumnWidth);
+            render::layout_sentence(text_runs(text), {raft::kMaxNodes}, kFontSize, kColumnWidth);
         html += paragraph;
         height += kLineHeight * static_cast<float>(layout.line_count) + kParagraphGap;
     }

@@ -49,22 +49,16 @@ std::string_view played_run_title_key(practice::Quiz::Kind kind) {
 } // namespace
 
 lesson::CompiledLesson played_run_lesson(const practice::PlayedRun& run, std::string_view title_key,
-                                         const lesson::Texts& ending, const Languages& languages,
-                                         const practice::Labels& labels) {
+                                         const lesson::Texts& ending, const Languages& languages) {
     constexpr sim::Time kSecondsPerStep = 4;
     const explore::Story story = explore::story_of(run.scenario);
     LessonBuilder builder(languages);
     builder.lesson().lesson.title = builder.texts_of(title_key);
     builder.lesson().lesson.log_view = true;
     builder.begin_chapter("run", builder.lesson().lesson.title, run.scenario, story.begin);
-    const auto introduction = [&](const Catalog& catalog) {
-        const std::string start(
-            catalog.get(run.scenario.config.disks.empty() ? "exam.starts_empty" : "exam.starts_with_logs"));
-        return labels.empty()
-                   ? start
-                   : catalog.fill("exam.with_letters", {{"text", start}, {"letters", letters_text(labels, catalog)}});
-    };
-    builder.add_step(builder.texts(introduction), story.begin, kMoveSpeed);
+    builder.add_step(
+        builder.texts_of(run.scenario.config.disks.empty() ? "exam.starts_empty" : "exam.starts_with_logs"),
+        story.begin, kMoveSpeed);
     sim::Time now = story.begin;
     for (std::size_t i = 0; i < story.step_ends.size(); ++i) {
         const sim::Time duration = story.step_ends[i] - now;

@@ -11,8 +11,7 @@ namespace app {
 // Shows the run with a step for each leader, in the log view. The last step has the `ending`, which answers the
 // question that the run was played for.
 lesson::CompiledLesson played_run_lesson(const practice::PlayedRun& run, std::string_view title_key,
-                                         const lesson::Texts& ending, const Languages& languages,
-                                         const practice::Labels& labels = {});
+                                         const lesson::Texts& ending, const Languages& languages);
 
 // Plays the answer to a question. Requires its `run` (practice::run_of) or its Quiz::scenario.
 lesson::CompiledLesson answer_lesson(const practice::Quiz& quiz, const std::optional<practice::PlayedRun>& run,

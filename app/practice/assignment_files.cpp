@@ -78,13 +78,13 @@ std::vector<OfferedGoal> offered_goals(const sim::World& world, const Languages&
     add("goal.commit", {{"nodes", "majority"}, {"committed", committed + 1}}, "", committed + 1);
     add("goal.logs_agree", {{"logs", "agree"}});
     for (const sim::Server& server : world.servers) {
-        const std::string node = render::node_name(server.node.id);
+        const std::string node = world.config.names.of(server.node.id);
         add("goal.leader", {{"leader", node}}, node);
     }
     for (const sim::Server& server : world.servers) {
         const raft::Log& log = sim::log_of(server);
         if (log.last_index() <= committed) continue;
-        const std::string node = render::node_name(server.node.id);
+        const std::string node = world.config.names.of(server.node.id);
         const Json entry{{"index", log.last_index()}, {"entry", file::write_entry_text(log.at(log.last_index()))}};
         add("goal.lose_entry", {{"not", {{"nodes", node}, {"holds", entry}}}}, node, log.last_index());
     }

@@ -152,8 +152,9 @@ void ChallengePlayer::play(const PlayerMove& move) {
     Turn turn{.attempt = attempt(),
               .menu = {},
               .move = practice::write_move(move),
-              .text = in_all_languages(*languages_,
-                                       [&](const Catalog& catalog) { return move_text(move, attempt(), catalog); }),
+              .text = in_all_languages(
+                  *languages_, [&](const Catalog& catalog) { return move_text(move, attempt(), catalog); },
+                  attempt().world().config.names),
               .is_crux = crux_of(move).has_value(),
               .dead_end = turns_.back().dead_end};
     turn.attempt.play(turn.move);
@@ -171,10 +172,13 @@ void ChallengePlayer::ask_or_play(Prediction click, std::optional<bool> predicte
     const bool needs_prediction =
         crux && key != nullptr && !predicted.has_value() && !predicted_cruxes_.contains(*crux);
     if (needs_prediction) {
-        click.question = in_all_languages(*languages_, [&](const Catalog& catalog) {
-            return catalog.fill(key,
-                                {{"from", render::node_name(message.from)}, {"to", render::node_name(message.to)}});
-        });
+        click.question = in_all_languages(
+            *languages_,
+            [&](const Catalog& catalog) {
+                return catalog.fill(
+                    key, {{"from", catalog.names().of(message.from)}, {"to", catalog.names().of(message.to)}});
+            },
+            attempt().world().config.names);
         prediction_ = std::move(click);
         return;
     }
@@ -234,7 +238,8 @@ void ChallengePlayer::explain_new_turns() {
                               std::ranges::upper_bound(all_steps, at, {}, &history::JudgedStep::at));
         turn.reason.is_about_commit = std::ranges::any_of(steps, is_about_commit);
         for (const Language& language : languages_->all()) {
-            MoveReason reason = move_reason(history(), at, steps, language.catalog);
+            MoveReason reason =
+                move_reason(history(), at, steps, language.catalog.with_names(attempt().world().config.names));
             // The student is to find a hidden mistake, so the screen does not name it.
             if (keeps_mistake_secret()) {
                 reason = {reason.what, reason.what};
@@ -287,8 +292,9 @@ void ChallengePlayer::update() {
     explain_last_click();
     if (attempt().is_solved() && attempt().challenge().goals.empty()) {
         const explore::Breakage breakage = explore::story_of(scenario).breakage;
-        breakage_ =
-            in_all_languages(*languages_, [&](const Catalog& catalog) { return breakage_text(breakage, catalog); });
+        breakage_ = in_all_languages(
+            *languages_, [&](const Catalog& catalog) { return breakage_text(breakage, catalog); },
+            attempt().world().config.names);
     }
     if (is_homework_ || turns_.back().dead_end) return;
     if (auto request = practice::dead_end_request(attempt()))

@@ -18,8 +18,8 @@ using std::to_string;
 std::string message_text(const raft::Message& message, const Catalog& catalog) {
     const auto fill = [&](std::string_view key, raft::Index first = 0, raft::Index last = 0,
                           raft::Term entry_term = 0) {
-        return catalog.fill(key, {{"from", render::node_name(message.from)},
-                                  {"to", render::node_name(message.to)},
+        return catalog.fill(key, {{"from", catalog.names().of(message.from)},
+                                  {"to", catalog.names().of(message.to)},
                                   {"entry_term", to_string(entry_term)},
                                   {"first", to_string(first)},
                                   {"last", to_string(last)},
@@ -117,14 +117,14 @@ std::string move_text(const practice::PlayerMove& player_move, const practice::A
         return player_move.keeps_message ? catalog.fill("move.copied", {{"what", what}}) : what;
     }
     const raft::Node& node = attempt.world().servers[move.node].node;
-    const std::string name = render::node_name(move.node);
+    const std::string name = catalog.names().of(move.node);
     if (move.command)
         return catalog.fill("move.write_command", {{"node", name}, {"command", command_text(*move.command)}});
     if (move.kind == ChangeMembers) {
         const raft::NodeSet added = move.members.without(node.configuration.members);
         const raft::NodeSet changed = added.empty() ? node.configuration.members.without(move.members) : added;
         return catalog.fill(added.empty() ? "move.remove" : "move.add",
-                            {{"node", name}, {"server", raft::names_of(changed)}});
+                            {{"node", name}, {"server", catalog.names().compact(changed)}});
     }
     if (move.kind == FireTimer && node.role == raft::Role::Leader)
         return catalog.fill("move.heartbeats", {{"node", name}});
@@ -165,7 +165,7 @@ std::string node_state_text(const sim::Server& server, const Catalog& catalog) {
     return catalog.fill("move.state",
                         {{"role", role_name(node.role, catalog)},
                          {"term", to_string(node.current_term)},
-                         {"vote", node.voted_for == raft::kNobody ? "–" : render::node_name(node.voted_for)},
+                         {"vote", node.voted_for == raft::kNobody ? "–" : catalog.names().of(node.voted_for)},
                          {"commit", to_string(node.commit_index)}});
 }
 
@@ -191,7 +191,7 @@ MoveReason move_reason(const history::History& history, sim::Time at, std::span<
         return event.record.is(sim::MessageEvent::Kind::Delivered);
     });
     if (steps.empty() || !is_delivery) return input_reason(history, at, catalog);
-    const std::string text = catalog.fill("move.no_news", {{"node", render::node_name(steps.front().node)}});
+    const std::string text = catalog.fill("move.no_news", {{"node", catalog.names().of(steps.front().node)}});
     return {.what = text, .sentence = text};
 }
 
@@ -200,7 +200,7 @@ std::string dead_end_text(const practice::DeadEnd& dead_end, const Catalog& cata
     constexpr std::array kKeys{"move.dead_term",     "move.dead_entry",        "practice.dead_event",
                                "practice.dead_logs", "practice.dead_searched", "move.dead_vote"};
     const std::string why =
-        catalog.fill(kKeys[static_cast<std::size_t>(dead_end.kind)], {{"node", render::node_name(dead_end.node)},
+        catalog.fill(kKeys[static_cast<std::size_t>(dead_end.kind)], {{"node", catalog.names().of(dead_end.node)},
                                                                       {"index", to_string(dead_end.index)},
                                                                       {"term", to_string(dead_end.term)}});
     return catalog.fill("move.dead_end", {{"why", why}});

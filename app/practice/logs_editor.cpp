@@ -47,7 +47,7 @@ void LogsEditor::answer() {
     const bool is_decided = possibility_.is_possible().has_value();
     seconds_until_search_ = is_decided ? std::nullopt : std::optional(kPauseSeconds);
     can_start_ = can_start_with(logs());
-    table_ = table_of(logs(), labels());
+    table_ = table_of(logs());
     table_.growable_to = practice::kMaxEntries;
     add_voters(table_, logs());
     if (can_start_) table_.safe = practice::safe_entries(logs());

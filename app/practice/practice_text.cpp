@@ -11,8 +11,6 @@
 namespace app {
 namespace {
 
-using practice::label_of;
-using practice::Labels;
 using render::Catalog;
 using std::to_string;
 
@@ -51,13 +49,13 @@ std::string_view logs_problem_key(practice::LogsProblem::Kind kind) {
     return "exam.several_logs";
 }
 
-std::string obstacle_text(const practice::Obstacle& obstacle, const Catalog& catalog, const Labels& labels) {
+std::string obstacle_text(const practice::Obstacle& obstacle, const Catalog& catalog) {
     const auto fill = [&](std::string_view key) {
-        return catalog.fill(key, {{"node", label_of(obstacle.node, labels)},
-                                  {"other", label_of(obstacle.other, labels)},
+        return catalog.fill(key, {{"node", node_name(obstacle.node, catalog)},
+                                  {"other", node_name(obstacle.other, catalog)},
                                   {"index", to_string(obstacle.index)},
                                   {"term", to_string(obstacle.term)},
-                                  {"nodes", listed_names(obstacle.refusers, catalog, labels)}});
+                                  {"nodes", listed_names(obstacle.refusers, catalog)}});
     };
     std::string text = fill(log_obstacle_key(obstacle));
     if (obstacle.kind == practice::Obstacle::Kind::NoElection)
@@ -65,17 +63,17 @@ std::string obstacle_text(const practice::Obstacle& obstacle, const Catalog& cat
     return text;
 }
 
-std::string election_text(const practice::Leadership& leadership, const Catalog& catalog, const Labels& labels) {
+std::string election_text(const practice::Leadership& leadership, const Catalog& catalog) {
     const std::string_view key = leadership.voters.empty() ? "story.wins_alone" : "story.wins";
     const std::string wins = catalog.fill(key, {{"count", to_string(leadership.voters.size())},
-                                                {"node", label_of(leadership.leader, labels)},
+                                                {"node", node_name(leadership.leader, catalog)},
                                                 {"term", to_string(leadership.term)},
-                                                {"voters", listed_names(leadership.voters, catalog, labels)}});
+                                                {"voters", listed_names(leadership.voters, catalog)}});
     return catalog.fill("story.sentence", {{"what", wins}});
 }
 
-std::string leadership_sentence(const practice::Leadership& leadership, const Catalog& catalog, const Labels& labels) {
-    std::string text = election_text(leadership, catalog, labels);
+std::string leadership_sentence(const practice::Leadership& leadership, const Catalog& catalog) {
+    std::string text = election_text(leadership, catalog);
     const auto appended = std::ranges::count(leadership.log, leadership.term);
     const std::string_view appends_key = appended == 0 ? "exam.appends_none" : "exam.appends";
     append_sentence(text, catalog.fill(appends_key, {{"count", to_string(appended)}}), catalog);
@@ -86,8 +84,8 @@ std::string leadership_sentence(const practice::Leadership& leadership, const Ca
             if (leadership.receives[node] == length) followers.insert(node);
         }
         if (followers.empty()) continue;
-        const std::string reaches = catalog.fill(
-            "exam.reaches", {{"nodes", listed_names(followers, catalog, labels)}, {"index", to_string(length)}});
+        const std::string reaches =
+            catalog.fill("exam.reaches", {{"nodes", listed_names(followers, catalog)}, {"index", to_string(length)}});
         append_sentence(text, reaches, catalog);
     }
     return text;
@@ -127,9 +125,9 @@ std::string_view possibility_verdict(const practice::Possibility& possibility, c
 }
 
 std::string possibility_reason(const practice::Possibility& possibility, const practice::Caveats& caveats,
-                               const practice::Logs& logs, const Catalog& catalog, const Labels& labels) {
+                               const practice::Logs& logs, const Catalog& catalog) {
     if (possibility.obstacle) {
-        std::string text = obstacle_text(*possibility.obstacle, catalog, labels);
+        std::string text = obstacle_text(*possibility.obstacle, catalog);
         if (caveats.enough_nodes) {
             append_sentence(text, catalog.fill("exam.more_nodes", {{"count", to_string(*caveats.enough_nodes)}}),
                             catalog);
@@ -143,8 +141,8 @@ std::string possibility_reason(const practice::Possibility& possibility, const p
     std::string without_entries;
     for (const practice::Leadership& leadership : leaderships) {
         const auto fill = [&](std::string_view key) {
-            return catalog.fill(key,
-                                {{"node", label_of(leadership.leader, labels)}, {"term", to_string(leadership.term)}});
+            return catalog.fill(
+                key, {{"node", node_name(leadership.leader, catalog)}, {"term", to_string(leadership.term)}});
         };
         leaders.push_back(fill("exam.leads"));
         const auto has_term = [&](const practice::LogRow& row) {
@@ -162,14 +160,14 @@ std::vector<std::string> played_run_texts(const practice::PlayedRun& run, const 
     std::vector<std::string> texts;
     texts.reserve(run.leaderships.size() + 1);
     for (const practice::Leadership& leadership : run.leaderships)
-        texts.push_back(leadership_sentence(leadership, catalog, {}));
+        texts.push_back(leadership_sentence(leadership, catalog));
     texts.emplace_back(catalog.get("exam.reach_terms"));
     return texts;
 }
 
 std::string election_ending(const practice::Logs& logs, const Catalog& catalog) {
     std::string text =
-        catalog.fill("exam.end_elections", {{"nodes", listed_names(practice::electable_nodes(logs), catalog, {})}});
+        catalog.fill("exam.end_elections", {{"nodes", listed_names(practice::electable_nodes(logs), catalog)}});
     append_sentence(text, catalog.get("exam.up_to_date"), catalog);
     return text;
 }
@@ -179,48 +177,45 @@ std::string loss_ending(raft::Index index, raft::Term term, const Catalog& catal
 }
 
 std::string repair_ending(raft::NodeId leader, raft::NodeId follower, raft::Index kept, const Catalog& catalog) {
-    return catalog.fill(
-        "exam.end_repair",
-        {{"leader", label_of(leader, {})}, {"follower", label_of(follower, {})}, {"kept", to_string(kept)}});
+    return catalog.fill("exam.end_repair", {{"leader", node_name(leader, catalog)},
+                                            {"follower", node_name(follower, catalog)},
+                                            {"kept", to_string(kept)}});
 }
 
-std::string electable_text(const practice::Logs& logs, const Catalog& catalog, const Labels& labels) {
+std::string electable_text(const practice::Logs& logs, const Catalog& catalog) {
     std::string text;
     for (raft::NodeId node = 0; node < logs.size(); ++node) {
         const raft::NodeSet voters = practice::voters_of(logs, node);
         if (!practice::is_majority(logs, voters)) continue;
         const std::string can_win = catalog.fill(
-            "exam.can_win", {{"node", label_of(node, labels)}, {"voters", listed_names(voters, catalog, labels)}});
+            "exam.can_win", {{"node", node_name(node, catalog)}, {"voters", listed_names(voters, catalog)}});
         append_sentence(text, can_win, catalog);
     }
     append_sentence(text, catalog.get("exam.up_to_date"), catalog);
     return text;
 }
 
-std::string assumptions_text(const practice::Logs& logs, std::size_t typed_count, const Catalog& catalog,
-                             const Labels& labels) {
+std::string assumptions_text(const practice::Logs& logs, std::size_t typed_count, const Catalog& catalog) {
     std::string text = catalog.fill("exam.assumes", {{"count", to_string(logs.size())}});
     const raft::NodeSet others = raft::NodeSet::first(static_cast<int>(logs.size()))
                                      .without(raft::NodeSet::first(static_cast<int>(typed_count)));
     if (others.empty()) return text;
     const std::string empty_logs = catalog.fill(
-        "exam.assumes_empty", {{"count", to_string(others.size())}, {"nodes", listed_names(others, catalog, labels)}});
+        "exam.assumes_empty", {{"count", to_string(others.size())}, {"nodes", listed_names(others, catalog)}});
     append_sentence(text, empty_logs, catalog);
     return text;
 }
 
-std::string old_leader_text(const practice::Logs& logs, const practice::Caveats& caveats, const Catalog& catalog,
-                            const Labels& labels) {
+std::string old_leader_text(const practice::Logs& logs, const practice::Caveats& caveats, const Catalog& catalog) {
     if (!caveats.old_leader) return {};
-    return catalog.fill("exam.old_leader", {{"node", label_of(*caveats.old_leader, labels)},
+    return catalog.fill("exam.old_leader", {{"node", node_name(*caveats.old_leader, catalog)},
                                             {"term", to_string(*logs[*caveats.old_leader].current_term)}});
 }
 
-std::string safe_text(const practice::Logs& logs, const practice::Caveats& caveats, const Catalog& catalog,
-                      const Labels& labels) {
+std::string safe_text(const practice::Logs& logs, const practice::Caveats& caveats, const Catalog& catalog) {
     const practice::Terms safe = practice::safe_entries(logs);
     const auto fill = [&](std::string_view key, raft::NodeId node, raft::Index index) {
-        return catalog.fill(key, {{"node", label_of(node, labels)},
+        return catalog.fill(key, {{"node", node_name(node, catalog)},
                                   {"index", to_string(index)},
                                   {"term", to_string(logs[node].terms[static_cast<std::size_t>(index - 1)])}});
     };
@@ -229,7 +224,7 @@ std::string safe_text(const practice::Logs& logs, const practice::Caveats& cavea
         const std::string count = to_string(safe.size());
         text = catalog.fill("exam.safe_up_to", {{"count", count}, {"index", count}, {"term", to_string(safe.back())}});
     }
-    if (caveats.old_leader) append_sentence(text, old_leader_text(logs, caveats, catalog, labels), catalog);
+    if (caveats.old_leader) append_sentence(text, old_leader_text(logs, caveats, catalog), catalog);
     for (raft::NodeId node = 0; node < logs.size(); ++node) {
         const raft::Index common = practice::common_prefix_length(logs[node].terms, safe);
         if (common < std::min(safe.size(), logs[node].terms.size()))
@@ -242,7 +237,7 @@ std::string safe_text(const practice::Logs& logs, const practice::Caveats& cavea
     // Without a run that loses the first entry, the text must not claim that no entry is safe.
     if (!loss && safe.empty()) text.clear();
     append_sentence(text, fill(loss ? "exam.can_lose" : "exam.loss_undecided", node, safe.size() + 1), catalog);
-    if (loss) append_sentence(text, loss_text(*loss, catalog, labels), catalog);
+    if (loss) append_sentence(text, loss_text(*loss, catalog), catalog);
     return text;
 }
 
@@ -255,30 +250,30 @@ std::string loss_verdict(const practice::Logs& logs, raft::NodeId node, raft::In
                         {{"copies", to_string(copies)}, {"count", to_string(logs.size())}});
 }
 
-std::string loss_text(const practice::PlayedRun& loss, const Catalog& catalog, const Labels& labels) {
+std::string loss_text(const practice::PlayedRun& loss, const Catalog& catalog) {
     std::string text;
     for (const practice::Leadership& earlier : std::span(loss.leaderships).first(loss.leaderships.size() - 1))
-        append_sentence(text, leadership_sentence(earlier, catalog, labels), catalog);
-    append_sentence(text, election_text(loss.leaderships.back(), catalog, labels), catalog);
+        append_sentence(text, leadership_sentence(earlier, catalog), catalog);
+    append_sentence(text, election_text(loss.leaderships.back(), catalog), catalog);
     append_sentence(text, catalog.get("exam.overwrites"), catalog);
     return text;
 }
 
 std::string repair_text(const practice::Repair& repair, raft::NodeId follower, const practice::Logs& logs,
-                        const Catalog& catalog, const Labels& labels) {
+                        const Catalog& catalog) {
     const raft::NodeId leader = repair.run.leaderships.front().leader;
     const std::string rejected =
         raft::join(repair.rejected, catalog.get("exam.comma"), [](raft::Index index) { return to_string(index); });
     const auto fill = [&](std::string_view key) {
-        return catalog.fill(key, {{"leader", label_of(leader, labels)},
-                                  {"follower", label_of(follower, labels)},
+        return catalog.fill(key, {{"leader", node_name(leader, catalog)},
+                                  {"follower", node_name(follower, catalog)},
                                   {"rejected", rejected},
                                   {"count", to_string(repair.rejected.size())},
                                   {"kept", to_string(repair.kept)},
                                   {"next", to_string(repair.kept + 1)}});
     };
     // Without the new entry, a follower would keep those that lie beyond the leader's log.
-    std::string text = catalog.fill("exam.repair_begins", {{"leader", label_of(leader, labels)},
+    std::string text = catalog.fill("exam.repair_begins", {{"leader", node_name(leader, catalog)},
                                                            {"term", to_string(repair.run.leaderships.front().term)},
                                                            {"index", to_string(logs[leader].terms.size() + 1)}});
     append_sentence(text, fill(rejected.empty() ? "exam.matches_at_once" : "exam.backs_up"), catalog);

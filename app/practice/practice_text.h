@@ -3,7 +3,6 @@
 
 #include <string>
 
-#include "app/play/text/node_letters.h"
 #include "raft/practice/assignment.h"
 #include "render/catalog.h"
 
@@ -16,40 +15,34 @@ std::string logs_problem_text(const practice::LogsProblem& problem, const render
 std::string reading_notes(const practice::TypedLogs& typed, const render::Catalog& catalog);
 
 // What every answer about the logs assumes. Only the first `typed_count` logs were typed, and the others are empty.
-std::string assumptions_text(const practice::Logs& logs, std::size_t typed_count, const render::Catalog& catalog,
-                             const practice::Labels& labels = {});
+std::string assumptions_text(const practice::Logs& logs, std::size_t typed_count, const render::Catalog& catalog);
 
 // "Yes", "No" or "Undecided".
 std::string_view possibility_verdict(const practice::Possibility& possibility, const render::Catalog& catalog);
 std::string possibility_reason(const practice::Possibility& possibility, const practice::Caveats& caveats,
-                               const practice::Logs& logs, const render::Catalog& catalog,
-                               const practice::Labels& labels = {});
+                               const practice::Logs& logs, const render::Catalog& catalog);
 
 // One text for each step of the run.
 std::vector<std::string> played_run_texts(const practice::PlayedRun& run, const render::Catalog& catalog);
 
-// These return the last sentence of a run that "Show me" plays. It answers the question, and calls the nodes by their
-// letters.
+// These return the last sentence of a run that "Show me" plays. It answers the question.
 std::string election_ending(const practice::Logs& logs, const render::Catalog& catalog);
 std::string loss_ending(raft::Index index, raft::Term term, const render::Catalog& catalog);
 std::string repair_ending(raft::NodeId leader, raft::NodeId follower, raft::Index kept, const render::Catalog& catalog);
 
-std::string electable_text(const practice::Logs& logs, const render::Catalog& catalog,
-                           const practice::Labels& labels = {});
+std::string electable_text(const practice::Logs& logs, const render::Catalog& catalog);
 // Which entries are safe, which will be lost, and how the next one can be. It runs the engine.
-std::string safe_text(const practice::Logs& logs, const practice::Caveats& caveats, const render::Catalog& catalog,
-                      const practice::Labels& labels = {});
+std::string safe_text(const practice::Logs& logs, const practice::Caveats& caveats, const render::Catalog& catalog);
 // Returns an empty text if the caveats name no old leader.
 std::string old_leader_text(const practice::Logs& logs, const practice::Caveats& caveats,
-                            const render::Catalog& catalog, const practice::Labels& labels = {});
+                            const render::Catalog& catalog);
 // "Yes" for an entry that can be lost, with its copies if a majority stores it.
 std::string loss_verdict(const practice::Logs& logs, raft::NodeId node, raft::Index index,
                          const render::Catalog& catalog);
 // `loss` is the result of practice::run_that_loses.
-std::string loss_text(const practice::PlayedRun& loss, const render::Catalog& catalog,
-                      const practice::Labels& labels = {});
+std::string loss_text(const practice::PlayedRun& loss, const render::Catalog& catalog);
 std::string repair_text(const practice::Repair& repair, raft::NodeId follower, const practice::Logs& logs,
-                        const render::Catalog& catalog, const practice::Labels& labels = {});
+                        const render::Catalog& catalog);
 
 // --- Questions ---
 

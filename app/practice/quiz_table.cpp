@@ -98,8 +98,8 @@ void highlight_reason(TermTable& table, const raft::Judgement& reason) {
 
 } // namespace
 
-render::TermTable table_of(const practice::Logs& logs, const practice::Labels& labels) {
-    render::TermTable table{.rows = {}, .labels = labels};
+render::TermTable table_of(const practice::Logs& logs) {
+    render::TermTable table;
     for (raft::NodeId node = 0; node < logs.size(); ++node)
         table.rows.push_back({node, logs[node].terms, logs[node].current_term});
     return table;

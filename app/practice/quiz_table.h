@@ -6,7 +6,7 @@
 
 namespace app {
 
-render::TermTable table_of(const practice::Logs& logs, const practice::Labels& labels = {});
+render::TermTable table_of(const practice::Logs& logs);
 // Adds, to the row of each node that could win an election, the nodes that would vote for it.
 void add_voters(render::TermTable& table, const practice::Logs& logs);
 

@@ -23,8 +23,8 @@ std::vector<std::string> leader_facts(const Quiz& quiz, const Catalog& catalog) 
     const auto& reply = std::get<raft::AppendEntriesReply>(quiz.message.body);
     const auto fill = [&](std::string_view key, raft::Index index = 0, raft::NodeSet nodes = {},
                           raft::NodeSet old = {}) {
-        return catalog.fill(key, {{"node", render::node_name(node.id)},
-                                  {"from", render::node_name(quiz.message.from)},
+        return catalog.fill(key, {{"node", catalog.names().of(node.id)},
+                                  {"from", catalog.names().of(quiz.message.from)},
                                   {"own_term", to_string(node.current_term)},
                                   {"term", to_string(quiz.message.term)},
                                   {"index", to_string(index)},
@@ -54,7 +54,7 @@ std::vector<std::string> leader_facts(const Quiz& quiz, const Catalog& catalog) 
 std::string step_outcome(const Quiz& quiz, const Catalog& catalog) {
     using enum Quiz::Kind;
     const auto fill = [&](std::string_view key, raft::Index index = 0, raft::Term term = 0) {
-        return catalog.fill(key, {{"node", render::node_name(quiz.node.id)},
+        return catalog.fill(key, {{"node", catalog.names().of(quiz.node.id)},
                                   {"index", to_string(index)},
                                   {"next", to_string(index + 1)},
                                   {"term", to_string(term)}});
@@ -85,7 +85,7 @@ std::string step_reason(const Quiz& quiz, const Catalog& catalog) {
     const bool mentions_term = value_of(quiz.reason, raft::Fact::CurrentTerm) || !quiz.decision.conditions.empty();
     if (adopts_term && mentions_term) {
         text = catalog.fill("quiz.adopts",
-                            {{"node", render::node_name(quiz.node.id)}, {"term", to_string(quiz.after.current_term)}});
+                            {{"node", catalog.names().of(quiz.node.id)}, {"term", to_string(quiz.after.current_term)}});
     }
     // A retry has its own text, because the usual reason quotes fields that a rejection in Figure 2 does not have.
     const std::string why = quiz.retry
@@ -137,7 +137,7 @@ std::string election_reason(const practice::Logs& logs, std::string_view given, 
     if (!node) node = loser_with_longest_log(logs, electable);
     if (!node) return std::string(catalog.get("exam.up_to_date"));
 
-    const std::string name = render::node_name(*node);
+    const std::string name = catalog.names().of(*node);
     const raft::NodeSet voters = practice::voters_of(logs, *node);
     if (electable.contains(*node))
         return catalog.fill("exam.can_win", {{"node", name}, {"voters", listed_names(voters, catalog)}});
@@ -152,7 +152,7 @@ std::string threat_reason(const Quiz& quiz, const Catalog& catalog) {
     const practice::Terms safe = practice::safe_entries(quiz.logs);
     const raft::NodeId holder = *practice::holder_of_next_entry(quiz.logs, safe);
     const raft::Term term = quiz.logs[holder].terms[safe.size()];
-    return catalog.fill("quiz.threat", {{"node", render::node_name(loss->leaderships.front().leader)},
+    return catalog.fill("quiz.threat", {{"node", catalog.names().of(loss->leaderships.front().leader)},
                                         {"index", to_string(safe.size() + 1)},
                                         {"term", to_string(term)}});
 }
@@ -164,11 +164,11 @@ std::vector<std::string> quiz_facts(const Quiz& quiz, const Catalog& catalog) {
     if (quiz.is_about_reply()) return leader_facts(quiz, catalog);
     const raft::Node& node = quiz.node;
     std::vector<std::string> facts{catalog.fill(node.voted_for == raft::kNobody ? "quiz.state" : "quiz.state_with_vote",
-                                                {{"node", render::node_name(node.id)},
+                                                {{"node", catalog.names().of(node.id)},
                                                  {"term", to_string(node.current_term)},
                                                  {"vote", node_name(node.voted_for, catalog)},
                                                  {"commit", to_string(node.commit_index)}})};
-    const std::string from = render::node_name(quiz.message.from);
+    const std::string from = catalog.names().of(quiz.message.from);
     const std::string term = to_string(quiz.message.term);
     if (const auto* request = std::get_if<raft::RequestVote>(&quiz.message.body)) {
         facts.push_back(catalog.fill("quiz.request_vote", {{"from", from},
@@ -200,9 +200,9 @@ std::string quiz_question(const Quiz& quiz, const Catalog& catalog) {
     std::string text = quiz.is_about_message() ? "" : assumptions_text(quiz.logs, quiz.logs.size(), catalog);
     append_sentence(text,
                     catalog.fill(kKeys[static_cast<std::size_t>(quiz.kind)],
-                                 {{"leader", render::node_name(quiz.leader)},
-                                  {"follower", render::node_name(quiz.follower)},
-                                  {"node", render::node_name(quiz.node.id)},
+                                 {{"leader", catalog.names().of(quiz.leader)},
+                                  {"follower", catalog.names().of(quiz.follower)},
+                                  {"node", catalog.names().of(quiz.node.id)},
                                   {"index", to_string(quiz.node.configuration_index)},
                                   {"term", to_string(practice::highest_term(quiz.logs))}}),
                     catalog);
@@ -234,8 +234,8 @@ std::string quiz_reason(const Quiz& quiz, const Catalog& catalog, std::string_vi
         case Quiz::Kind::Electable: return election_reason(quiz.logs, given, catalog);
         case Quiz::Kind::Safe: return threat_reason(quiz, catalog);
         case Quiz::Kind::Repair:
-            return catalog.fill("quiz.agree", {{"leader", render::node_name(quiz.leader)},
-                                               {"follower", render::node_name(quiz.follower)},
+            return catalog.fill("quiz.agree", {{"leader", catalog.names().of(quiz.leader)},
+                                               {"follower", catalog.names().of(quiz.follower)},
                                                {"index", quiz.correct}});
         default: return step_reason(quiz, catalog);
     }

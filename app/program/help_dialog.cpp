@@ -268,7 +268,7 @@ void draw_symbol(const Style& style, Symbol symbol, ImVec2 center) {
     const LegendPainter painter{draw, theme, center, radius, line_width};
     render::Scene scene;
     const auto node = [&](render::DisplayedRole role) {
-        render::draw_node_symbol(scene, theme, {0, role}, {}, 1.2F * radius);
+        render::draw_node_symbol(scene, theme, {0, role}, "A", {}, 1.2F * radius);
     };
     const render::Rect box = render::rect_around({}, 3 * radius, 2.3F * radius);
     const auto entry = [&](render::EntryBorder border) {

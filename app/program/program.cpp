@@ -100,7 +100,8 @@ const render::Theme& Program::theme() const {
 }
 
 const render::Catalog& Program::catalog() const {
-    const Language& language = languages_.get(settings().language);
+    const Language& language =
+        languages_.get(settings().language, stack_.empty() ? sim::NodeNames() : screen().node_names());
     return touch_size_ > 0 ? language.touch_catalog : language.catalog;
 }
 

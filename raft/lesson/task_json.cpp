@@ -137,6 +137,11 @@ raft::Message read_request(const Field& field, raft::NodeId to, int nodes) {
 
 Decisions read_decisions(const Fields& fields, int nodes) {
     fields.allow_only({"title", "hint", "why", "section", "node", "messages"});
+    if (!fields.as_field().names().are_letters()) {
+        fields.as_field().problem().add(
+            fields.as_field().path(),
+            "asks questions that call the nodes by their letters, expected a world without names");
+    }
     Decisions decisions{.node = fields["node"].node(nodes)};
     for_each_element(fields["messages"], "a list of messages", [&](const Field& message) {
         decisions.messages.push_back(read_request(message, decisions.node, nodes));

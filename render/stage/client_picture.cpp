@@ -157,7 +157,8 @@ std::string request_text(const StageCanvas& canvas, const sim::Client& client) {
     const std::string suffix = number_suffix(canvas.world, client.id, client.request);
     const std::string brief = brief_command(client.command) + suffix;
     const auto with_node = [&](const std::string& command) {
-        return canvas.catalog.fill("stage.client_request", {{"op", command}, {"node", node_name(client.target)}});
+        return canvas.catalog.fill("stage.client_request",
+                                   {{"op", command}, {"node", canvas.catalog.names().brief(client.target)}});
     };
     std::string full = with_node(short_command(client.command) + suffix);
     if (fits_in_column(canvas, full, kNormalText)) return full;

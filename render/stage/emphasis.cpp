@@ -53,7 +53,7 @@ bool is_hovered_in_sentence(const View& view, const sim::World& world, const Tar
         if (entry != nullptr) return entry->term == mention.number();
         return node != nullptr && world.servers[node->node].node.current_term == mention.number();
     }
-    return node != nullptr && node->node == mention.number();
+    return node != nullptr && world.config.names.of(node->node) == mention.text;
 }
 
 // Returns the two ends of a link or of a message in flight.

@@ -52,8 +52,8 @@ void draw_lease(const StageCanvas& canvas, const sim::Server& leader, Rect row, 
     }
     const float em = canvas.view.font_size;
     const float y = row.center().y;
-    draw_node_symbol(canvas.scene, theme, symbol_of(world, leader.node.id), {row.x + row.height / 2, y},
-                     0.45F * row.height);
+    draw_node_symbol(canvas.scene, theme, symbol_of(world, leader.node.id), world.config.names.brief(leader.node.id),
+                     {row.x + row.height / 2, y}, 0.45F * row.height);
     const float text_x = row.x + row.height + kLeaseMargin * em;
     write_centered(canvas.scene, {text_x, y}, text, {em, Weight::SemiBold, Align::Left, text_color});
 

@@ -356,14 +356,16 @@ struct CarriedEntries {
 };
 
 // Returns the terms of the entries in at most this many cells. The number of the others takes one of the cells.
-CarriedEntries carried_terms(const raft::AppendEntries& request, std::size_t max_cells, float text_size) {
+CarriedEntries carried_terms(const raft::AppendEntries& request, const sim::NodeNames& names, std::size_t max_cells,
+                             float text_size) {
     const raft::EntryRange entries = request.entries.entries();
     const std::size_t count = entries.size() <= max_cells ? entries.size() : max_cells - 1;
     CarriedEntries carried;
     carried.height = 1.6F * text_size;
     for (std::size_t i = 0; i < count; ++i) {
         const bool is_committed = request.prev_log_index + 1 + i <= request.leader_commit;
-        carried.entries.push_back(symbol_of(entries[i], is_committed ? EntryBorder::Solid : EntryBorder::Dashed));
+        carried.entries.push_back(
+            symbol_of(entries[i], names, is_committed ? EntryBorder::Solid : EntryBorder::Dashed));
         carried.cell_width = std::max(
             {carried.cell_width, 0.8F * carried.height, entry_width({entries[i].term}, carried.height, text_size)});
     }
@@ -383,7 +385,7 @@ CarriedEntries carried_entries(const StageCanvas& canvas, const MessagePosition&
     const auto* request = std::get_if<raft::AppendEntries>(&position.message->message.body);
     if (request == nullptr || request->entries.empty() || loss_progress(position) >= kCrossStart) return {};
     const float size = small_text_size(canvas);
-    CarriedEntries carried = carried_terms(*request, kMaxCells, size);
+    CarriedEntries carried = carried_terms(*request, canvas.catalog.names(), kMaxCells, size);
     // Only a single entry shows its command.
     if (request->entries.size() == 1) carried.cell_width = entry_width(carried.entries.front(), carried.height, size);
     const Rect wanted = rect_around(position.at, carried.width(), carried.height);
@@ -391,7 +393,7 @@ CarriedEntries carried_entries(const StageCanvas& canvas, const MessagePosition&
         return &other != &position && grown(wanted, 0.45F * wanted.height).contains(other.at);
     };
     if (!space.is_free(wanted) || std::ranges::any_of(messages, is_covered))
-        carried = carried_terms(*request, kCrowdedCells, size);
+        carried = carried_terms(*request, canvas.catalog.names(), kCrowdedCells, size);
     space.occupy(rect_around(position.at, carried.width(), carried.height));
     return carried;
 }

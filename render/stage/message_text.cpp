@@ -120,7 +120,7 @@ class MessageTextBuilder {
         } else if (reply.outcome == raft::Outcome::TransfersLeadership) {
             text = catalog_.get("message.hands_over");
         } else if (reply.leader < raft::kMaxNodes) {
-            text = catalog_.fill("message.ask", {{"node", node_name(reply.leader)}});
+            text = catalog_.fill("message.ask", {{"node", catalog_.names().of(reply.leader)}});
         } else {
             text = catalog_.get("message.no_leader");
         }

@@ -28,6 +28,11 @@ struct FaceSizes {
     float height() const { return kNameRow * name + kTermRow * term + kValueRow * value; }
 };
 
+// The label of an imported trace has a row of its own if it is too long to be the node's name.
+bool has_label_row(const sim::World& world, raft::NodeId node) {
+    return world.config.names.are_letters() && !sim::Capabilities(world).label(node).empty();
+}
+
 FaceSizes face_sizes(const StageCanvas& canvas, raft::NodeId node) {
     const sim::Capabilities capabilities(canvas.world);
     const float radius = canvas.layout.body_radius();
@@ -37,7 +42,7 @@ FaceSizes face_sizes(const StageCanvas& canvas, raft::NodeId node) {
         sizes.term = std::max(min_size, std::clamp(canvas.em(), 0.3F * radius, 0.32F * radius));
     if (canvas.view.visible.values && capabilities.knows(sim::Detail::Value, node))
         sizes.value = std::max(min_size, (sizes.term > 0 ? 0.3F : 0.46F) * radius);
-    if (!capabilities.label(node).empty()) sizes.value = std::max(min_size, 0.26F * radius);
+    if (has_label_row(canvas.world, node)) sizes.value = std::max(min_size, 0.26F * radius);
 
     // If the rows are too high, the value or the term is left out, but never a highlighted one. The rest then shrinks
     // to fit.
@@ -61,13 +66,23 @@ float chord_at(const StageCanvas& canvas, raft::NodeId node, float y, float size
 
 void draw_name_row(const StageCanvas& canvas, const NodeSymbol& node, Point at, float size) {
     const bool is_leader = node.role == DisplayedRole::Leader;
-    const Point shift{is_leader ? 0.44F * size : 0, 0};
-    write_centered(canvas.scene, at - shift, node_name(node.node),
+    // A long name shrinks. If it would become hard to read, its abbreviation takes its place.
+    const sim::NodeNames& names = canvas.world.config.names;
+    const float star_width = is_leader ? 0.88F : 0; // relative to the size
+    const auto fitting_size = [&](const std::string& text) {
+        return std::min(
+            size, chord_at(canvas, node.node, at.y, 0.6F * size) / (text_width(text, 1, Weight::Bold) + star_width));
+    };
+    std::string name = names.of(node.node);
+    if (fitting_size(name) < small_text_size(canvas)) name = names.brief(node.node);
+    if (name.size() > 1) size = fitting_size(name);
+    write_centered(canvas.scene, at - Point{star_width * size / 2, 0}, name,
                    {size, Weight::Bold, Align::Center, is_leader ? canvas.theme.leader_text : canvas.theme.text});
     if (!is_leader) return;
     // A small stage has no space for the label of a reported leader, so its star is pale too.
     const bool is_reported = !sim::Capabilities(canvas.world).knows_state(node.node);
-    draw_star(canvas.scene, at + shift + Point{0, 0.03F * size}, 0.42F * size,
+    const float name_width = std::max(star_width * size, text_width(name, size, Weight::Bold) + 0.1F * size);
+    draw_star(canvas.scene, at + Point{name_width / 2, 0.03F * size}, 0.42F * size,
               is_reported ? faded(canvas.theme.leader, 0.35F) : canvas.theme.leader);
 }
 
@@ -164,7 +179,7 @@ void draw_node_face(const StageCanvas& canvas, const NodeSymbol& node) {
 
     const float value_top = y;
     const Point value_at = next_row(kValueRow * sizes.value);
-    const bool has_label = !sim::Capabilities(canvas.world).label(node.node).empty();
+    const bool has_label = has_label_row(canvas.world, node.node);
     const bool keeps_value = has_label || canvas.is_highlighted(node.node, NodePart::Value);
     const Rect ballot = draw_ballot(canvas, node.node, keeps_value ? y : value_top);
     const bool is_covered = ballot.height > 0 && ballot.y < value_at.y + 0.52F * sizes.value;

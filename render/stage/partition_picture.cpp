@@ -222,14 +222,14 @@ void draw_heal_button(const StageCanvas& canvas) {
 
 } // namespace
 
-std::string group_names(const Groups& groups, int nodes) {
+std::string group_names(const Groups& groups, int nodes, const sim::NodeNames& names) {
     std::vector<std::string> texts;
     for (int group = 0; group < groups.count; ++group) {
-        std::vector<raft::NodeId> members;
+        raft::NodeSet members;
         for (raft::NodeId node = 0; node < nodes; ++node) {
-            if (groups.by_node[node] == group) members.push_back(node);
+            if (groups.by_node[node] == group) members.insert(node);
         }
-        texts.push_back(raft::join(members, " ", [](raft::NodeId node) { return raft::name_of(node); }));
+        texts.push_back(names.spaced(members));
     }
     return raft::join(texts, " | ");
 }

@@ -12,7 +12,7 @@ using sim::Groups;
 using Curve = std::vector<Point>;
 
 // The groups as text: "A B | C D E".
-std::string group_names(const Groups& groups, int nodes);
+std::string group_names(const Groups& groups, int nodes, const sim::NodeNames& names);
 
 // Returns one straight line if that separates two groups. Otherwise each group except the largest gets a closed
 // outline.

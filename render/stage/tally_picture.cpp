@@ -179,7 +179,11 @@ Rect draw_own_vote(const StageCanvas& canvas, raft::NodeId node, float min_top) 
     if (!shows_lost && !shows_vote) return {};
 
     const float size = ballot_text_size(canvas);
-    const float names_width = (shows_lost && shows_vote ? 2.0F : 1.0F) * size;
+    const std::string lost_name = shows_lost ? canvas.world.config.names.brief(lost.candidate) : "";
+    const std::string vote_name = shows_vote ? canvas.world.config.names.brief(vote) : "";
+    const auto width_of = [&](const std::string& text) { return text_width(text, size, Weight::Bold) + 0.2F * size; };
+    const float name_width = std::max({size, width_of(lost_name), width_of(vote_name)});
+    const float names_width = (shows_lost && shows_vote ? 2.0F : 1.0F) * name_width;
     std::string caption(canvas.catalog.get("stage.voted"));
     const auto width = [&] { return text_width(caption, size, Weight::Regular) + names_width + 0.8F * size; };
     if (width() > 1.9F * canvas.layout.body_radius()) caption = "✓";
@@ -188,14 +192,14 @@ Rect draw_own_vote(const StageCanvas& canvas, raft::NodeId node, float min_top) 
     write_centered(canvas.scene, {plate.x + 0.42F * size, plate.center().y}, caption,
                    {size, Weight::Regular, Align::Left, canvas.theme.text});
     const TextFormat name{size, Weight::Bold, Align::Center, canvas.theme.text};
-    Point at{plate.right() - names_width + 0.22F * size, plate.center().y};
+    Point at{plate.right() - names_width + name_width / 2 - 0.28F * size, plate.center().y};
     if (shows_lost) {
-        write_centered(canvas.scene, at, node_name(lost.candidate), name);
+        write_centered(canvas.scene, at, lost_name, name);
         strike_through(canvas.scene, canvas.theme,
-                       shows_vote ? rect_around(at, 0.9F * size, size) : grown(plate, -0.15F * size));
-        at.x += size;
+                       shows_vote ? rect_around(at, 0.9F * name_width, size) : grown(plate, -0.15F * size));
+        at.x += name_width;
     }
-    if (shows_vote) write_centered(canvas.scene, at, node_name(vote), name);
+    if (shows_vote) write_centered(canvas.scene, at, vote_name, name);
     return plate;
 }
 

@@ -53,7 +53,8 @@ std::optional<CaptionLayout> layout_caption(const View& view, Rect area) {
     Point next{kIndent * em + (beside ? title_width + kTitleGap * em : 0), beside ? 0 : title_height};
     float width = title_width;
     for (const ViolationMarks::Fact& fact : violation.facts) {
-        Paragraph text = layout_sentence({{fact.text}}, raft::kMaxNodes, fact_size, max_width - next.x, view.catalog);
+        Paragraph text = layout_sentence({{fact.text}}, {raft::kMaxNodes, view.catalog->names()}, fact_size,
+                                         max_width - next.x, view.catalog);
         for (const Paragraph::Piece& piece : text.pieces) {
             const float piece_width = piece.symbol == Mention::Kind::None
                                           ? text_width(piece.text, text.size, Weight::Regular)

@@ -4,7 +4,6 @@
 #include <string>
 #include <string_view>
 
-#include "raft/core/join.h"
 #include "raft/sim/input_group.h"
 #include "render/format.h"
 #include "render/stage/partition_picture.h"
@@ -47,7 +46,7 @@ class InputLabeler {
                 ++groups.count;
             }
         }
-        return catalog_.fill("timeline.partition", {{"groups", group_names(groups, nodes_)}});
+        return catalog_.fill("timeline.partition", {{"groups", group_names(groups, nodes_, catalog_.names())}});
     }
     std::string operator()(const sim::Heal&) const { return std::string(catalog_.get("timeline.heal")); }
     std::string operator()(const sim::Loss& input) const {
@@ -97,7 +96,7 @@ class InputLabeler {
                              {{"node", name(input.node)}, {"percent", std::to_string(input.percent)}});
     }
     std::string operator()(const sim::ChangeMembers& input) const {
-        return catalog_.fill("timeline.members", {{"members", names_of(input.members)}});
+        return catalog_.fill("timeline.members", {{"members", catalog_.names().compact(input.members)}});
     }
     std::string operator()(const sim::TransferLeadership& input) const {
         return with_node("timeline.hand_over", input.to);
@@ -122,7 +121,7 @@ class InputLabeler {
     }
     // An unresolved reference to the current leader is shown as "the leader".
     std::string name(raft::NodeId node) const {
-        return node == sim::kTheLeader ? std::string(catalog_.get("app.the_leader")) : node_name(node);
+        return node == sim::kTheLeader ? std::string(catalog_.get("app.the_leader")) : catalog_.names().of(node);
     }
     std::string percent(std::string_view key, int percent) const {
         return catalog_.fill(key, {{"percent", std::to_string(percent)}});
@@ -147,17 +146,15 @@ std::string input_group_label(std::span<const sim::Input> inputs, int nodes, con
                               const Catalog& catalog) {
     using Kind = sim::InputGroup::Kind;
     const sim::InputGroup input_group = sim::input_group_of(inputs, nodes, after);
-    std::vector<std::string> names;
-    for (raft::NodeId node = 0; node < raft::kMaxNodes; ++node) {
-        if (input_group.nodes.contains(node)) names.push_back(node_name(node));
-    }
-    const auto with_nodes = [&](std::string_view key) { return catalog.fill(key, {{"node", raft::join(names, " ")}}); };
+    const std::string names = catalog.names().spaced(input_group.nodes);
+    const auto with_nodes = [&](std::string_view key) { return catalog.fill(key, {{"node", names}}); };
     const auto with_count = [&](std::string_view key) {
         return catalog.fill(key, {{"count", std::to_string(inputs.size())}});
     };
     switch (input_group.kind) {
         case Kind::Single: return input_label(inputs.front(), nodes, catalog);
-        case Kind::Split: return catalog.fill("timeline.partition", {{"groups", group_names(after, nodes)}});
+        case Kind::Split:
+            return catalog.fill("timeline.partition", {{"groups", group_names(after, nodes, catalog.names())}});
         case Kind::CutLinks: return with_count("timeline.cuts");
         case Kind::Rejoin: return with_nodes("timeline.rejoin");
         case Kind::RestoreLinks: return with_count("timeline.mends");
@@ -176,8 +173,8 @@ std::string input_group_label(std::span<const sim::Input> inputs, int nodes, con
         case Kind::StopLoads: return with_count("timeline.end_loads");
         case Kind::SplitVote:
             if (input_group.killed == raft::kNobody) return with_nodes("timeline.timeout_several");
-            return catalog.fill("timeline.split_vote", {{"killed", std::string(1, raft::name_of(input_group.killed))},
-                                                        {"node", raft::join(names, " ")}});
+            return catalog.fill("timeline.split_vote",
+                                {{"killed", catalog.names().of(input_group.killed)}, {"node", names}});
         case Kind::KillAfterFirstCopy: return with_nodes("timeline.kill_after_copy");
         case Kind::TwoChanges: return with_nodes("timeline.two_changes");
         case Kind::SetUp: return std::string(catalog.get("timeline.set_up"));

@@ -161,15 +161,19 @@ void draw_lanes(const TimelineCanvas& canvas) {
         const bool selected = canvas.view.selected == Target{target} || canvas.view.selected_nodes.contains(node);
         const Rect name_rect{canvas.scene.area.x, y - canvas.pitch() / 2,
                              canvas.lanes.x - canvas.scene.area.x - canvas.em(0.3F), canvas.pitch()};
-        const Point middle{name_rect.right() - canvas.em(0.9F), y};
+        const std::string name = canvas.catalog.names().brief(node);
+        const TextFormat format =
+            fitted({size, Weight::Bold, Align::Center, selected ? canvas.theme.surface : canvas.theme.text}, name,
+                   0.88F * name_rect.width);
+        const float width = std::max(1.4F * size, 1.1F * text_width(name, format.size, format.weight));
+        const Point middle{name_rect.right() - std::max(canvas.em(0.9F), width / 2), y};
         if (selected) {
-            canvas.scene.shapes.emplace_back(Box{.rect = {middle.x - 0.7F * size, y - size / 2, 1.4F * size, size},
+            canvas.scene.shapes.emplace_back(Box{.rect = rect_around(middle, width, size),
                                                  .rounding = 0.3F * size,
                                                  .fill = canvas.theme.text,
                                                  .stroke = {}});
         }
-        write(canvas.scene, {middle.x, y + 0.36F * size}, node_name(node),
-              {size, Weight::Bold, Align::Center, selected ? canvas.theme.surface : canvas.theme.text});
+        write(canvas.scene, {middle.x, y + 0.36F * format.size}, name, format);
         draw_lane(canvas, canvas.timeline.outline->lane(node), y);
         canvas.scene.hits.push_back({.target = target, .a = {}, .b = {}, .radius = 0, .rect = name_rect});
     }

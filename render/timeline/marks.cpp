@@ -205,7 +205,7 @@ MarkRank rank_of(const MarkGroup& group) {
 std::string single_input_label(const TimelineCanvas& canvas, const history::Mark& mark, int nodes) {
     // A trace does not distinguish a crash from a clean shutdown.
     if (canvas.timeline.is_imported && std::holds_alternative<sim::Kill>(mark.input))
-        return canvas.catalog.fill("trace.goes_down", {{"node", node_name(mark.node)}});
+        return canvas.catalog.fill("trace.goes_down", {{"node", canvas.catalog.names().of(mark.node)}});
     return input_label(mark.input, nodes, canvas.catalog);
 }
 
@@ -296,15 +296,16 @@ void add_lease_overlaps(const TimelineCanvas& canvas, raft::NodeId node, std::ve
     for (; lease != leases.end() && lease->from <= canvas.to; ++lease) {
         const sim::Time at = lease->succeeded_at;
         if (at >= lease->to || at < canvas.from || !canvas.is_visible(at)) continue;
-        styles.push_back({.at = at,
-                          .rank = MarkRank::BookmarkOrLease,
-                          .spans_all_lanes = false,
-                          .nodes = set_of(node),
-                          .line = canvas.theme.trouble,
-                          .text_color = canvas.theme.trouble_text,
-                          .label = canvas.catalog.fill("timeline.lease_overlaps", {{"node", node_name(node)}}),
-                          .box = {},
-                          .item = {.at = at, .ended = at, .target = NodeTarget{node}}});
+        styles.push_back(
+            {.at = at,
+             .rank = MarkRank::BookmarkOrLease,
+             .spans_all_lanes = false,
+             .nodes = set_of(node),
+             .line = canvas.theme.trouble,
+             .text_color = canvas.theme.trouble_text,
+             .label = canvas.catalog.fill("timeline.lease_overlaps", {{"node", canvas.catalog.names().of(node)}}),
+             .box = {},
+             .item = {.at = at, .ended = at, .target = NodeTarget{node}}});
     }
 }
 

@@ -18,7 +18,7 @@ TEST_P(Mentions, are_found_without_markup) {
     std::string plain = GetParam();
     std::erase_if(plain, [](char c) { return c == '[' || c == ']'; });
     std::string marked;
-    for (const TextRun& run : with_symbols({{plain}}, 5))
+    for (const TextRun& run : with_symbols({{plain}}, {5}))
         marked += run.symbol == Mention::Kind::None ? std::string(run.text) : "[" + std::string(run.text) + "]";
     EXPECT_EQ(marked, GetParam());
 }
@@ -36,7 +36,7 @@ TEST(Sentence, fits_any_width_and_draws_an_entry_with_its_term) {
     for (int width = 110; width < 500; width += 13) {
         Scene scene{.area = {0, 0, static_cast<float>(width), 400}};
         const Paragraph sentence =
-            layout_sentence({{"C commits SET 5 in term 1, and A, B and D apply it."}}, 5, 20, scene.area.width);
+            layout_sentence({{"C commits SET 5 in term 1, and A, B and D apply it."}}, {5}, 20, scene.area.width);
         write(scene, sentence, {}, light_theme().text);
         draw_symbols(scene, sentence, {}, light_theme(), &world);
         picture_tests::expect_readable(scene, light_theme());
@@ -53,7 +53,7 @@ TEST(Sentence, request_of_a_client_has_no_term) {
     history::Run run = render_tests::partitioned();
     const auto shows_term = [&](const char* text) {
         Scene scene;
-        draw_symbols(scene, layout_sentence({{text}}, 5, 20, 120), {}, light_theme(), &run.at(render_tests::ms(310)));
+        draw_symbols(scene, layout_sentence({{text}}, {5}, 20, 120), {}, light_theme(), &run.at(render_tests::ms(310)));
         return std::ranges::any_of(scene.shapes, [](const Shape& shape) {
             const auto* box = std::get_if<Box>(&shape);
             return box != nullptr && box->fill == term_fill(light_theme(), 1);

@@ -19,7 +19,7 @@ std::string run_html(const render::TextRun& run) {
 
 } // namespace
 
-std::string html_of(std::string_view text, int nodes) {
+std::string html_of(std::string_view text, const render::SentenceNodes& nodes) {
     std::string html;
     for (const render::TextRun& run : render::with_symbols(text_runs(text), nodes))
         html += run.strong ? "<strong>" + run_html(run) + "</strong>" : run_html(run);
@@ -37,7 +37,8 @@ std::string symbol_style() {
     const render::Theme& theme = render::light_theme();
     std::string css = "<style>\nbody { -webkit-print-color-adjust: exact; print-color-adjust: exact; }\n";
 
-    css += ".node { display: inline-block; width: 1.35em; line-height: 1.35; border-radius: 50%; text-align: center; ";
+    css += ".node { display: inline-block; min-width: .85em; padding: 0 .25em; line-height: 1.35; ";
+    css += "border-radius: 1em; text-align: center; ";
     css += "font-size: .88em; font-weight: 700; border: 1px solid " + render::css_color(theme.follower) + "; ";
     css += "background: " + render::css_color(theme.follower_fill) + "; }\n";
 

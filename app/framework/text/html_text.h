@@ -6,12 +6,13 @@
 
 #include <string>
 #include <string_view>
+#include "render/mentions.h"
 
 namespace app {
 
 // Escapes the text, and converts its **bold** words. Unless `nodes` is 0, it also marks the nodes, entries and terms
 // that the text names (render/mentions.h).
-std::string html_of(std::string_view text, int nodes = 0);
+std::string html_of(std::string_view text, const render::SentenceNodes& nodes = {});
 
 // Returns the CSS class that gives an element the fill of this term.
 std::string term_class(raft::Term term);

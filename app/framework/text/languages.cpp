@@ -102,6 +102,14 @@ const Language& Languages::get(std::string_view code) const {
     return found == nullptr ? all_.front() : *found;
 }
 
+const Language& Languages::get(std::string_view code, const sim::NodeNames& names) const {
+    const Language& language = get(code);
+    if (names.are_letters()) return language;
+    const auto found = std::ranges::find_if(
+        named_, [&](const Language& named) { return named.code == language.code && named.catalog.names() == names; });
+    return found != named_.end() ? *found : named_.emplace_front(language.with_names(names));
+}
+
 const Language& Languages::next_after(std::string_view code) const {
     const auto index = static_cast<std::size_t>(&get(code) - all_.data());
     return all_[(index + 1) % all_.size()];

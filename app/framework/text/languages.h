@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <filesystem>
+#include <list>
 #include <optional>
 #include <span>
 #include <string>
@@ -25,6 +26,10 @@ struct Language {
 
     std::string_view name() const { return catalog.get("language.name"); }         // "English", "中文"
     std::string_view abbreviation() const { return catalog.get("language.sign"); } // "EN", "中"
+
+    Language with_names(const sim::NodeNames& names) const {
+        return {code, catalog.with_names(names), touch_catalog.with_names(names)};
+    }
 };
 
 class Languages {
@@ -41,6 +46,10 @@ class Languages {
     const Language& next_after(std::string_view code) const;  // the next in all(); the first after the last
     const Language& of_locale(std::string_view locale) const; // "zh_CN.UTF-8"; English if there is none
 
+    // Returns the language for a run with these names. Equal arguments give the same object, whose address caches use
+    // as a key. It is not thread-safe.
+    const Language& get(std::string_view code, const sim::NodeNames& names) const;
+
     std::string abbreviations() const; // "EN / 中"
     std::string codes() const;         // "en or zh"
 
@@ -48,6 +57,7 @@ class Languages {
     explicit Languages(std::vector<Language> all) : all_(std::move(all)) {}
 
     std::vector<Language> all_;
+    mutable std::list<Language> named_;
 };
 
 // Replaces ellipses and dashes with their Chinese forms if `language` is a Chinese language code. Unicode shares these
@@ -63,10 +73,10 @@ std::string localized_text(const lesson::Texts& texts, std::string_view language
 
 // Returns the text that `text_in(catalog)` gives in each language.
 template <class TextIn>
-lesson::Texts in_all_languages(const Languages& languages, const TextIn& text_in) {
+lesson::Texts in_all_languages(const Languages& languages, const TextIn& text_in, const sim::NodeNames& names = {}) {
     lesson::Texts texts;
     for (const Language& language : languages.all())
-        texts.add(language.code, std::string(text_in(language.catalog)));
+        texts.add(language.code, std::string(text_in(languages.get(language.code, names).catalog)));
     return texts;
 }
 

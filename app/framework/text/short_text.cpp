@@ -45,7 +45,7 @@ std::string imgui_label(const Catalog& catalog, std::string_view key, std::strin
 }
 
 std::string node_name(raft::NodeId node, const Catalog& catalog) {
-    if (node < raft::kMaxNodes) return {raft::name_of(node)};
+    if (node < raft::kMaxNodes) return catalog.names().of(node);
     if (node == sim::kTheLeader) return std::string(catalog.get("app.the_leader"));
     return std::string(catalog.get("app.nobody"));
 }
@@ -54,29 +54,25 @@ std::string client_name(raft::ClientId client, const render::Catalog& catalog) {
     return catalog.fill("app.client_n", {{"client", std::to_string(client)}});
 }
 
-std::string spaced_names(raft::NodeSet set) {
-    return raft::join(raft::names_of(set), " ");
-}
-
-std::string listed_names(raft::NodeSet nodes, const Catalog& catalog, std::span<const std::string> labels) {
+std::string listed_names(raft::NodeSet nodes, const Catalog& catalog) {
     std::string text;
     int remaining = nodes.size();
     for (raft::NodeId node = 0; node < raft::kMaxNodes; ++node) {
         if (!nodes.contains(node)) continue;
-        text += node < labels.size() ? labels[node] : node_name(node, catalog);
+        text += node_name(node, catalog);
         --remaining;
         if (remaining > 0) text += catalog.get(remaining == 1 ? "act.and" : "act.comma");
     }
     return text;
 }
 
-std::string command_text(const raft::Command& command) {
+std::string command_text(const raft::Command& command, const sim::NodeNames& names) {
     switch (command.op) {
         case raft::Op::Set: return fmt::format("SET {}", command.number);
         case raft::Op::Add: return fmt::format("ADD {}", command.number);
         case raft::Op::Get: break;
         case raft::Op::NoOp: return "no-op";
-        case raft::Op::Members: return render::short_command(command);
+        case raft::Op::Members: return render::short_command(command, names);
         case raft::Op::Other: return raft::foreign_command_text(command);
     }
     return "GET";
@@ -95,7 +91,7 @@ std::string role_name(raft::Role role, const Catalog& catalog) {
     return {};
 }
 
-std::string groups_text(const sim::Partition& partition, int nodes) {
+std::string groups_text(const sim::Partition& partition, int nodes, const sim::NodeNames& names) {
     std::vector<raft::NodeSet> groups; // in the order of their first nodes
     raft::NodeSet listed;
     for (raft::NodeId first = 0; first < nodes; ++first) {
@@ -107,7 +103,7 @@ std::string groups_text(const sim::Partition& partition, int nodes) {
         groups.push_back(group);
         listed = listed.union_with(group);
     }
-    return raft::join(groups, " | ", spaced_names);
+    return raft::join(groups, " | ", [&](raft::NodeSet group) { return names.spaced(group); });
 }
 
 std::string input_text(const sim::Input& input, int nodes, const Catalog& catalog) {
@@ -140,12 +136,12 @@ std::string input_text(const sim::Input& input, int nodes, const Catalog& catalo
             [&](const sim::TransferLeadership& i) { return node_text("input.hand_over", i.to); },
             [&](const sim::ChangeMembers& i) {
                 return catalog.fill(i.one_at_a_time ? "input.members" : "input.members_jointly",
-                                    {{"members", names_of(i.members)}});
+                                    {{"members", catalog.names().compact(i.members)}});
             },
             [&](const sim::Cut& i) { return link_input_text("input.cut", i); },
             [&](const sim::RestoreLink& i) { return link_input_text("input.mend", i); },
             [&](const sim::Partition& i) {
-                return catalog.fill("input.partition", {{"groups", groups_text(i, nodes)}});
+                return catalog.fill("input.partition", {{"groups", groups_text(i, nodes, catalog.names())}});
             },
             [&](const sim::Isolate& i) { return node_text("input.isolate", i.node); },
             [&](const sim::Heal&) { return std::string(catalog.get("input.heal")); },

@@ -1,7 +1,6 @@
 // Short texts that several panels use: names, times, commands, inputs and timing changes.
 #pragma once
 
-#include <span>
 #include <string>
 #include <string_view>
 
@@ -19,21 +18,17 @@ namespace app {
 // An ImGui label: the text, then "###" and an id that does not depend on the language.
 std::string imgui_label(const render::Catalog& catalog, std::string_view key, std::string_view id);
 
-// "A", or the word for "nobody".
+// The name that the catalog has for the node, or the word for "nobody".
 std::string node_name(raft::NodeId node, const render::Catalog& catalog);
 
 // "Client 3".
 std::string client_name(raft::ClientId client, const render::Catalog& catalog);
 
-// "A B".
-std::string spaced_names(raft::NodeSet set);
-
 // "A", "A and B", "A, B and C".
-// If `labels` has an element for a node, it replaces that node's letter.
-std::string listed_names(raft::NodeSet nodes, const render::Catalog& catalog, std::span<const std::string> labels = {});
+std::string listed_names(raft::NodeSet nodes, const render::Catalog& catalog);
 
-// "SET 5", "ADD -2", "GET": the same in every language and in files.
-std::string command_text(const raft::Command& command);
+// "SET 5", "ADD -2", "GET": the same in every language and in files. See render::short_command() for `names`.
+std::string command_text(const raft::Command& command, const sim::NodeNames& names = {});
 
 // "3.412 s". `time` must not be negative.
 std::string seconds_text(sim::Time time, int decimals = 3);
@@ -41,7 +36,7 @@ std::string seconds_text(sim::Time time, int decimals = 3);
 std::string role_name(raft::Role role, const render::Catalog& catalog);
 
 // "A B | C D E".
-std::string groups_text(const sim::Partition& partition, int nodes);
+std::string groups_text(const sim::Partition& partition, int nodes, const sim::NodeNames& names);
 
 // Describes an input, such as "C crashes" or "Partition A B | C D E".
 // The text never says who caused the input, because a run does not record whether the user, a file or a lesson did.

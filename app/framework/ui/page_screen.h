@@ -21,7 +21,7 @@ struct PageContext {
     PageKeys& keys;
     Actions& actions;
 
-    const Language& language() const { return style.languages.get(style.language); }
+    const Language& language() const { return style.languages.get(style.language, style.catalog.names()); }
     std::string text(const lesson::Texts& texts) const { return localized_text(texts, style.language); }
 };
 

@@ -141,7 +141,7 @@ void prose(const Style& style, std::string_view text, render::Color color, float
     if (text.empty()) return;
     const float scale = style.presenting ? std::max(size, kNormal) : size;
     const render::Paragraph paragraph =
-        render::layout_sentence(text_runs(text), SymbolScope::node_count(), style.em * scale,
+        render::layout_sentence(text_runs(text), SymbolScope::nodes(), style.em * scale,
                                 std::min(max_width, ImGui::GetContentRegionAvail().x), CatalogScope::catalog());
     draw_paragraph(style, text, paragraph, ImGui::GetCursorScreenPos(), color);
     ImGui::Dummy({1, std::ceil(paragraph.height())});

@@ -97,7 +97,7 @@ void track_terms(ImVec2 corner, std::string_view line) {
     if (TextState* state = current_text_state()) state->glossary.track_line(corner, line);
 }
 
-render::Paragraph layout_in_current_font(std::string_view text, float width, int nodes) {
+render::Paragraph layout_in_current_font(std::string_view text, float width, const render::SentenceNodes& nodes) {
     constexpr float kPitchWithSymbols = 1.42F; // em
     const float em = ImGui::GetFontSize() / fonts::kLineHeight;
     // text_width() rounds up; with many pieces the error would add up.
@@ -106,7 +106,7 @@ render::Paragraph layout_in_current_font(std::string_view text, float width, int
     };
     render::Paragraph paragraph = render::layout_paragraph(
         render::with_symbols({{text}}, nodes, CatalogScope::catalog()), em, width, exact_width);
-    paragraph.pitch = nodes > 0 ? std::round(kPitchWithSymbols * em) : ImGui::GetTextLineHeight();
+    paragraph.pitch = nodes.count > 0 ? std::round(kPitchWithSymbols * em) : ImGui::GetTextLineHeight();
     return paragraph;
 }
 
@@ -135,7 +135,7 @@ TextState* current_text_state() {
 }
 
 std::vector<std::string_view> wrapped_lines(std::string_view text, float width) {
-    const render::Paragraph paragraph = layout_in_current_font(text, width, 0);
+    const render::Paragraph paragraph = layout_in_current_font(text, width, {});
     std::vector<std::string_view> lines;
     lines.reserve(paragraph.pieces.size());
     for (const render::Paragraph::Piece& piece : paragraph.pieces)
@@ -144,11 +144,11 @@ std::vector<std::string_view> wrapped_lines(std::string_view text, float width) 
 }
 
 float wrapped_height(std::string_view text, float width) {
-    return layout_in_current_font(text, width, SymbolScope::node_count()).height();
+    return layout_in_current_font(text, width, SymbolScope::nodes()).height();
 }
 
 void draw_wrapped(ImVec2 corner, float width, std::string_view text, render::Color color) {
-    const render::Paragraph paragraph = layout_in_current_font(text, width, SymbolScope::node_count());
+    const render::Paragraph paragraph = layout_in_current_font(text, width, SymbolScope::nodes());
     draw_in_current_font(paragraph, corner, color);
     accessible_text(text, {corner.x, corner.y, width, paragraph.height()});
 }
@@ -158,7 +158,7 @@ void text_wrapped(std::string_view text, render::Color color) {
 }
 
 void text_wrapped(std::string_view text, render::Color color, float width) {
-    if (const int nodes = SymbolScope::node_count(); nodes > 0) {
+    if (const render::SentenceNodes nodes = SymbolScope::nodes(); nodes.count > 0) {
         const render::Paragraph paragraph = layout_in_current_font(text, width, nodes);
         draw_in_current_font(paragraph, ImGui::GetCursorScreenPos(), color);
         ImGui::Dummy({width, paragraph.height()});

@@ -32,6 +32,8 @@ class Screen {
     virtual std::string place() const = 0;
     // For the top bar. It is empty for a page that has a heading of its own.
     virtual std::string title() const { return {}; }
+    // The catalog with which the screen is drawn calls the nodes by these names.
+    virtual sim::NodeNames node_names() const { return {}; }
     // For screen readers.
     virtual std::string spoken_text() const { return catalog_text("place." + place() + ".about"); }
     virtual ShareLink link() const {
@@ -84,6 +86,9 @@ class Screen {
 
   protected:
     const Workspace& workspace() const { return workspace_; }
+    const Language& named_language() const {
+        return workspace_.languages.get(workspace_.settings.language, node_names());
+    }
     std::string catalog_text(std::string_view key) const { return std::string(workspace_.language().catalog.get(key)); }
 
   private:

@@ -30,9 +30,10 @@ SymbolScope::~SymbolScope() {
     if (current_text_state() != nullptr) symbol_state().scope = outer_;
 }
 
-int SymbolScope::node_count() {
+render::SentenceNodes SymbolScope::nodes() {
     const SymbolScope* scope = current_scope();
-    return scope == nullptr ? 0 : scope->nodes_;
+    if (scope == nullptr) return {};
+    return {scope->nodes_, scope->style_.catalog.names()};
 }
 
 void SymbolScope::draw(const render::Paragraph& sentence, ImVec2 corner) {

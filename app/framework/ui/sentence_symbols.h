@@ -23,8 +23,8 @@ class SymbolScope {
     SymbolScope& operator=(const SymbolScope&) = delete;
     ~SymbolScope();
 
-    // Returns the size of the cluster in the innermost scope, or 0 outside of any.
-    static int node_count();
+    // Returns the nodes of the innermost scope, or none outside of any.
+    static render::SentenceNodes nodes();
     // Draws only the symbols of a sentence. `corner` is its top left corner on the screen.
     static void draw(const render::Paragraph& sentence, ImVec2 corner);
 

@@ -129,7 +129,7 @@ Outcome if_digit_is_node(const CommandState& state, Action action) {
     if (state.digit <= static_cast<std::size_t>(state.world.node_count())) return {{std::move(action)}};
     const bool can_add = !outcome_of(Command::AddServer, state).why_not;
     return unavailable(can_add ? "keys.why_no_node_yet" : "keys.why_no_node",
-                       {{"node", render::node_name(node_of_digit(state))}});
+                       {{"node", state.world.config.names.of(node_of_digit(state))}});
 }
 
 Outcome toggle_selected(const CommandState& state) {
@@ -162,7 +162,7 @@ Outcome node_command(const CommandState& state, Inputs (*make_inputs)(const sim:
     std::vector<sim::Input> inputs = make_inputs(world, nodes);
     if (!inputs.empty()) return {{ApplyInputs{std::move(inputs)}}};
     const raft::NodeId first = nodes_in(nodes).front();
-    return unavailable(why_not(world, nodes), {{"node", render::node_name(first)}});
+    return unavailable(why_not(world, nodes), {{"node", state.world.config.names.of(first)}});
 }
 
 template <auto kMakeInputs>

@@ -14,10 +14,11 @@ class LessonBuilder {
   public:
     explicit LessonBuilder(const Languages& languages);
 
-    // Calls `text_in` with the catalog of each language.
+    // Calls `text_in` with the catalog of each language, which has the names of the current chapter's nodes.
     template <class TextIn>
     lesson::Texts texts(TextIn text_in) const {
-        return in_all_languages(languages_, text_in);
+        return in_all_languages(languages_, text_in,
+                                out_.episodes.empty() ? sim::NodeNames() : out_.episodes.back().config.names);
     }
     lesson::Texts texts_of(std::string_view key) const;
 

@@ -10,6 +10,7 @@
 #include "app/play/lesson/lesson_player.h"
 #include "app/play/panel_data/message_data.h"
 #include "app/play/text/violation_labels.h"
+#include "render/sentence.h"
 #include "render/stage_scene.h"
 #include "render/svg.h"
 #include "render/theme.h"
@@ -46,7 +47,8 @@ std::string replace_first(std::string text, std::string_view placeholder, const 
 }
 
 std::string picture_of(const history::Run& run, const sim::World& world, const LessonFocus& focus,
-                       const lesson::Step& step, const render::Catalog& catalog) {
+                       const lesson::Step& step, const Language& language) {
+    const render::Catalog catalog = language.catalog.with_names(world.config.names);
     render::View view;
     view.theme = &render::light_theme();
     view.catalog = &catalog;
@@ -62,7 +64,8 @@ std::string picture_of(const history::Run& run, const sim::World& world, const L
 
 std::string sentence_html(const lesson::CompiledLesson& lesson, const lesson::Texts& texts, const Language& language,
                           const sim::World& world) {
-    return html_of(localized_text(texts, language.code), lesson.lesson.has_symbols ? world.node_count() : 0);
+    return html_of(localized_text(texts, language.code),
+                   lesson.lesson.has_symbols ? render::nodes_of(world) : render::SentenceNodes());
 }
 
 std::string label_html(std::string_view label) {
@@ -142,14 +145,13 @@ std::string lesson_page(const lesson::CompiledLesson& lesson, const Language& la
         if (step.question) {
             // The question has a figure of its own, which shows the moment before the step plays.
             const sim::World& before = episode->at(lesson.steps[i].start);
-            previous_picture =
-                picture_of(*episode, before, question_focus_of(lesson, i, before), step, language.catalog);
+            previous_picture = picture_of(*episode, before, question_focus_of(lesson, i, before), step, language);
             html += previous_picture + "<figcaption>" + step_question_html(lesson, i, language, before) +
                     "</figcaption>\n</figure>\n<figure>\n";
         }
         const sim::World& after = episode->at(lesson.steps[i].end);
         // Several steps may share a picture.
-        std::string picture = picture_of(*episode, after, focus_of(lesson, i, after), step, language.catalog);
+        std::string picture = picture_of(*episode, after, focus_of(lesson, i, after), step, language);
         if (picture != previous_picture) html += picture;
         previous_picture = std::move(picture);
         html += "<figcaption>" + step_caption_html(lesson, i, language, after, lesson_url);

@@ -35,7 +35,8 @@ std::string name_of_entry(const lesson::Choice& choice, const std::optional<raft
     const std::string index = std::to_string(choice.index);
     const std::string node = node_name(choice.node, catalog);
     if (!command) return catalog.fill("facts.entry_n", {{"index", index}, {"node", node}});
-    return catalog.fill("lesson.entry", {{"node", node}, {"index", index}, {"op", command_text(*command)}});
+    return catalog.fill("lesson.entry",
+                        {{"node", node}, {"index", index}, {"op", command_text(*command, catalog.names())}});
 }
 
 std::string choice_name(const QuestionContext& question, std::size_t number, const render::Catalog& catalog,

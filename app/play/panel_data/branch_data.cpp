@@ -57,7 +57,8 @@ std::string name_by_user_action(const history::Run& run, history::BranchId id, c
     const bool omitted = first_new == inputs.size();
     const sim::InputSequence& source = omitted ? parent : inputs;
     const std::size_t index = omitted ? shared : first_new;
-    const std::string action_name = capitalized(input_group_name(source, index, run.config().options.nodes, catalog));
+    const std::string action_name =
+        capitalized(input_group_name(source, index, run.config().options.nodes, catalog), catalog.names());
     return catalog.fill(omitted ? "futures.without" : "futures.name",
                         {{"time", seconds_text(source[index].at)}, {"what", action_name}});
 }

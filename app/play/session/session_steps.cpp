@@ -27,7 +27,8 @@ sim::Time quiet_duration(const sim::World& world) {
 }
 
 // Returns the notice for a failed search. `direction` is "none" for a forward search and "earlier" for a backward one.
-Notice not_found_notice(const SearchTarget& target, std::string_view direction, sim::Time within) {
+Notice not_found_notice(const SearchTarget& target, std::string_view direction, sim::Time within,
+                        const sim::NodeNames& names) {
     constexpr std::array<std::string_view, history::kEventKindCount> kKinds{"election", "commit", "role", "fault"};
     std::string kind_name = "condition";
     std::string node;
@@ -35,11 +36,11 @@ Notice not_found_notice(const SearchTarget& target, std::string_view direction, 
         kind_name = kKinds.at(static_cast<std::size_t>(*kind));
     if (const auto* message = std::get_if<MessageTo>(&target)) {
         kind_name = "message";
-        node = raft::name_of(message->node);
+        node = names.of(message->node);
     }
     if (const auto* applied = std::get_if<RuleApplied>(&target)) {
         kind_name = applied->node ? "rule_at_node" : "rule";
-        if (applied->node) node = raft::name_of(*applied->node);
+        if (applied->node) node = names.of(*applied->node);
     }
     if (std::holds_alternative<PropertyViolated>(target)) kind_name = "property";
     return {.key = "sought." + std::string(direction) + "_" + kind_name,
@@ -226,7 +227,8 @@ Session::Result Session::handle(const SeekForward& action) {
         if (lesson::holds(*condition, {world_, empty_counter})) return Notice{.key = "sought.already", .values = {}};
     }
     search_ = EventSearch(run_, position(), action.target, latest)
-                  .with_outcome(not_found_notice(action.target, "none", action.within), action.immediate);
+                  .with_outcome(not_found_notice(action.target, "none", action.within, world_.config.names),
+                                action.immediate);
     continue_search();
     return take_notice();
 }
@@ -237,7 +239,7 @@ Session::Result Session::handle(const SeekBackward& action) {
     if (!found) {
         const auto target =
             std::visit([](const auto& alternative) -> SearchTarget { return alternative; }, action.target);
-        return not_found_notice(target, "earlier", kMessageHorizon);
+        return not_found_notice(target, "earlier", kMessageHorizon, world_.config.names);
     }
     go_to(*found);
     return {};

@@ -115,7 +115,7 @@ std::string crashed_leader_text(raft::NodeSet crashed, const sim::World& world, 
     const raft::Log& log = sim::log_of(world.servers[follower->node.leader]);
     const raft::Index last = log.last_index();
     if (last <= world.committed.index) return std::string(catalog.get("caption.leader_crashed"));
-    CaptionFacts facts{.op = command_text(log.at(last).command)};
+    CaptionFacts facts{.op = command_text(log.at(last).command, catalog.names())};
     for (const sim::Server& server : world.servers) {
         if (sim::has_same_entry(sim::log_of(server), log, last)) facts.nodes.insert(server.node.id);
     }

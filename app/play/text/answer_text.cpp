@@ -129,7 +129,7 @@ std::string statement_sentence(const why::Statement& statement, const sim::World
          {"quorum", is_tally(statement) ? quorum_text(statement, world, catalog) : ""},
          {"mistake", mistake ? mistake_name(*mistake, catalog) : ""},
          {"rule", catalog.get(rule_key(statement.judgement.rule, world.config.options))}});
-    return capitalized(text);
+    return capitalized(text, catalog.names());
 }
 
 // Returns whether the sentences of two statements differ only in their lists of nodes.

@@ -54,7 +54,7 @@ std::string note_of_reason(const std::string& reason, const Catalog& catalog) {
     // A name such as matchIndex is not capitalized.
     const std::string_view first_word = std::string_view(reason).substr(0, reason.find(' '));
     const bool is_name = std::ranges::any_of(first_word, [](char c) { return c >= 'A' && c <= 'Z'; });
-    return full_sentence(is_name ? reason : capitalized(reason), catalog);
+    return full_sentence(is_name ? reason : capitalized(reason, catalog.names()), catalog);
 }
 
 Caption caption_of_event(const history::History& history, const history::RecordedEvent& event, const Catalog& catalog) {

@@ -148,7 +148,7 @@ std::string location_text(const RequestId& request, const std::map<RequestId, Co
                                 (everywhere ? ".everywhere" : "");
         locations.push_back(catalog.fill(key, {{"index", std::to_string(entry_id.first)},
                                                {"term", std::to_string(entry_id.second)},
-                                               {"nodes", spaced_names(copies.nodes)}}));
+                                               {"nodes", catalog.names().spaced(copies.nodes)}}));
     }
     return raft::join(locations, "; ");
 }
@@ -197,8 +197,9 @@ std::string values_text(const sim::World& world, const Catalog& catalog) {
     std::vector<std::string> texts;
     for (const auto& [value, nodes] : values) {
         const bool everywhere = nodes.size() == world.node_count();
-        texts.push_back(catalog.fill(everywhere ? "compared.value_everywhere" : "compared.value",
-                                     {{"value", render::short_number(value)}, {"nodes", spaced_names(nodes)}}));
+        texts.push_back(
+            catalog.fill(everywhere ? "compared.value_everywhere" : "compared.value",
+                         {{"value", render::short_number(value)}, {"nodes", catalog.names().spaced(nodes)}}));
     }
     return raft::join(texts, "; ");
 }
@@ -208,7 +209,7 @@ std::string stopped_nodes_text(const sim::World& world, const Catalog& catalog) 
     for (const sim::Server& server : world.servers) {
         if (!server.up) stopped.insert(server.node.id);
     }
-    return stopped.empty() ? std::string(catalog.get("compared.none_stopped")) : spaced_names(stopped);
+    return stopped.empty() ? std::string(catalog.get("compared.none_stopped")) : catalog.names().spaced(stopped);
 }
 
 } // namespace

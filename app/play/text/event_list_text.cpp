@@ -25,10 +25,10 @@ struct MostImportant {
     int weight = 0;
 };
 
-std::string command_text_of(const history::Page& page, const history::Record& record) {
+std::string command_text_of(const history::Page& page, const history::Record& record, const render::Catalog& catalog) {
     if (record.kind != history::Record::Kind::NodeEvent || record.last == 0) return {};
     const raft::Entry entry = page.node_event_of(record).entry;
-    return entry.term == 0 ? std::string() : command_text(entry.command);
+    return entry.term == 0 ? std::string() : command_text(entry.command, catalog.names());
 }
 
 // Several replies may arrive at one moment. If a later one commits the entry, it is no longer true that the leader
@@ -223,7 +223,7 @@ std::string title_of_similar_steps(raft::NodeSet nodes, const history::RecordedE
                          {"first", std::to_string(record.first)},
                          {"index", std::to_string(record.last)},
                          {"term", std::to_string(record.term)},
-                         {"op", command_text_of(page, record)}});
+                         {"op", command_text_of(page, record, catalog)}});
 }
 
 Sentence sentence_of_grouped_row(const history::History& history, const history::EventRow& row, const MomentText& first,
@@ -313,7 +313,8 @@ sim::Time time_without_leader(const history::Highlights& highlights, std::size_t
 std::string text_of_network(const history::LeadershipPeriod& period, int nodes, const Catalog& catalog) {
     const bool is_partitioned = period.groups.count > 1;
     if (is_partitioned)
-        return catalog.fill("chapter.partition", {{"groups", render::group_names(period.groups, nodes)}});
+        return catalog.fill("chapter.partition",
+                            {{"groups", render::group_names(period.groups, nodes, catalog.names())}});
     return std::string(catalog.get(period.has_cuts ? "chapter.links_cut" : "chapter.no_partition"));
 }
 

@@ -17,7 +17,7 @@ void add_waiting_note(StorySummary& summary, sim::Time since, const history::His
 
 StorySummary entry_summary(const why::WriteOutcome& outcome, const Catalog& catalog) {
     const auto summary = [&](std::string_view key, Tone tone) {
-        return StorySummary{catalog.fill(key, {{"op", command_text(outcome.append.entry.command)},
+        return StorySummary{catalog.fill(key, {{"op", command_text(outcome.append.entry.command, catalog.names())},
                                                {"node", node_name(outcome.append.leader, catalog)},
                                                {"count", std::to_string(outcome.copies)},
                                                {"total", std::to_string(outcome.nodes)}}),

@@ -64,7 +64,8 @@ std::string group_title(const sim::InputGroup& group, std::size_t size, const si
     const auto with_count = [&](std::string_view key) { return catalog.fill(key, {{"count", std::to_string(size)}}); };
     switch (group.kind) {
         case GroupKind::Single: return {};
-        case GroupKind::Split: return catalog.fill("act.splits", {{"groups", render::group_names(after, nodes)}});
+        case GroupKind::Split:
+            return catalog.fill("act.splits", {{"groups", render::group_names(after, nodes, catalog.names())}});
         case GroupKind::CutLinks: return with_count("act.cuts");
         case GroupKind::Rejoin: return with_nodes("act.rejoin");
         case GroupKind::RestoreLinks: return with_count("act.mends");
@@ -118,7 +119,11 @@ Sentence sentence_of_group(std::span<const AppliedInput> group, std::span<const 
 
 } // namespace
 
-std::string capitalized(std::string text) {
+std::string capitalized(std::string text, const sim::NodeNames& names) {
+    for (raft::NodeId node = 0; node < raft::kMaxNodes; ++node) {
+        const std::string name = names.of(node);
+        if (text.starts_with(name) && render::contains_words(text.substr(0, name.size() + 1), name)) return text;
+    }
     if (!text.empty() && text.front() >= 'a' && text.front() <= 'z') text.front() += 'A' - 'a';
     return text;
 }

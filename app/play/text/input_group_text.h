@@ -19,7 +19,8 @@ std::string input_group_name(const sim::InputSequence& sequence, std::size_t fir
                              const render::Catalog& catalog);
 
 // Capitalises the first letter, for a name that begins a line of text.
-std::string capitalized(std::string text);
+// The name of a node keeps its spelling.
+std::string capitalized(std::string text, const sim::NodeNames& names = {});
 
 struct AppliedInput {
     sim::Input input;

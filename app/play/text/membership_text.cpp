@@ -19,16 +19,17 @@ std::string catch_up_text(const raft::Node& leader, const render::Catalog& catal
             return catalog.fill("members.waits_for_reply", {{"node", node_name(server, catalog)}});
         behind.insert(server);
     }
-    return behind.empty() ? "" : catalog.fill("members.waits_for_catch_up", {{"nodes", spaced_names(behind)}});
+    return behind.empty() ? ""
+                          : catalog.fill("members.waits_for_catch_up", {{"nodes", catalog.names().spaced(behind)}});
 }
 
 } // namespace
 
 std::string members_text(const sim::World& world, const render::Catalog& catalog) {
     const raft::Configuration configuration = sim::configuration_of(world);
-    return catalog.fill(
-        configuration.is_joint() ? "members.joint" : "members.current",
-        {{"old", spaced_names(configuration.old_members)}, {"nodes", spaced_names(configuration.members)}});
+    return catalog.fill(configuration.is_joint() ? "members.joint" : "members.current",
+                        {{"old", catalog.names().spaced(configuration.old_members)},
+                         {"nodes", catalog.names().spaced(configuration.members)}});
 }
 
 std::string pending_change_text(const sim::World& world, const render::Catalog& catalog) {
@@ -40,9 +41,9 @@ std::string pending_change_text(const sim::World& world, const render::Catalog& 
     // A new leader may not know yet that the last change was committed long ago.
     const bool is_change_uncommitted = node.configuration_index > std::max(node.commit_index, world.committed.index);
     if (is_change_uncommitted) {
-        return catalog.fill(
-            configuration.is_joint() ? "members.waits_for_majorities" : "members.waits_for_majority",
-            {{"old", spaced_names(configuration.old_members)}, {"nodes", spaced_names(configuration.members)}});
+        return catalog.fill(configuration.is_joint() ? "members.waits_for_majorities" : "members.waits_for_majority",
+                            {{"old", catalog.names().spaced(configuration.old_members)},
+                             {"nodes", catalog.names().spaced(configuration.members)}});
     }
     if (node.target_members.empty() && !configuration.is_joint()) return {};
     if (raft::is_transferring(node)) return std::string(catalog.get("members.waits_for_transfer"));

@@ -378,7 +378,7 @@ class CheckRows {
     void add_tally(bool is_granted, raft::NodeSet voters, Event counts_vote) {
         const bool is_counted = step_.event(counts_vote) != nullptr;
         const auto names = [&](raft::NodeSet nodes) {
-            return nodes.empty() ? text("app.nobody") : spaced_names(nodes);
+            return nodes.empty() ? text("app.nobody") : catalog_.names().spaced(nodes);
         };
         const std::string tally =
             transition_text(names(voters), names(is_counted ? voters.union_with({message_.from}) : voters));

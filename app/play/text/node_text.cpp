@@ -35,8 +35,8 @@ void remove_unreported(const sim::World& world, raft::NodeId node, std::vector<F
     });
 }
 
-std::string names_or_none(raft::NodeSet nodes) {
-    return nodes.empty() ? "–" : spaced_names(nodes);
+std::string names_or_none(raft::NodeSet nodes, const render::Catalog& catalog) {
+    return nodes.empty() ? "–" : catalog.names().spaced(nodes);
 }
 
 } // namespace
@@ -85,7 +85,8 @@ std::vector<FactLine> memory_lines(const sim::World& world, raft::NodeId id, con
     // Each node uses the latest configuration in its log. It is omitted if all nodes are members.
     const raft::Configuration all{raft::NodeSet::first(world.node_count()), {}};
     if (node.configuration != all || sim::configuration_of(world) != all) {
-        lines.push_back({std::string(catalog.get("facts.members")), command_text(command_of(node.configuration))});
+        lines.push_back(
+            {std::string(catalog.get("facts.members")), command_text(command_of(node.configuration), catalog.names())});
     }
     if (server.timer_due != sim::kNever && !server.paused) {
         const bool is_heartbeat_timer = server.timer == raft::Timer::Heartbeat;
@@ -122,16 +123,16 @@ std::vector<FactLine> memory_lines(const sim::World& world, raft::NodeId id, con
 
 std::vector<FactLine> vote_lines(const sim::World& world, raft::NodeId id, const render::Catalog& catalog) {
     const raft::Node& node = world.servers[id].node;
-    std::vector<FactLine> lines{{std::string(catalog.get("node.granted")), names_or_none(node.votes_granted)},
-                                {std::string(catalog.get("node.refused")), names_or_none(node.votes_refused)}};
+    std::vector<FactLine> lines{{std::string(catalog.get("node.granted")), names_or_none(node.votes_granted, catalog)},
+                                {std::string(catalog.get("node.refused")), names_or_none(node.votes_refused, catalog)}};
     for (const raft::NodeSet members : {node.configuration.old_members, node.configuration.members}) {
         if (members.empty()) continue;
         const bool all_are_members = members.size() == world.node_count() && !node.configuration.is_joint();
-        lines.push_back(
-            {std::string(catalog.get("node.needed")),
-             catalog.fill(all_are_members ? "node.of" : "node.of_members",
-                          {{"count", std::to_string(raft::quorum_size(node.options, members.size()))},
-                           {"nodes", all_are_members ? std::to_string(members.size()) : spaced_names(members)}})});
+        lines.push_back({std::string(catalog.get("node.needed")),
+                         catalog.fill(all_are_members ? "node.of" : "node.of_members",
+                                      {{"count", std::to_string(raft::quorum_size(node.options, members.size()))},
+                                       {"nodes", all_are_members ? std::to_string(members.size())
+                                                                 : catalog.names().spaced(members)}})});
     }
     return lines;
 }
@@ -142,7 +143,7 @@ std::string committed_entry_holders_text(const raft::Node& leader, const render:
     // Without a quorum, the leader learned this commit index while it was a follower.
     if (!leader.configuration.quorum(holders).is_reached()) return {};
     return catalog.fill("node.carried",
-                        {{"index", std::to_string(leader.commit_index)}, {"nodes", spaced_names(holders)}});
+                        {{"index", std::to_string(leader.commit_index)}, {"nodes", catalog.names().spaced(holders)}});
 }
 
 std::string_view entry_state_key(const sim::World& world, const sim::Commitments& commitments, raft::NodeId node,

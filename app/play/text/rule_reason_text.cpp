@@ -98,7 +98,7 @@ std::string fill_facts(std::string text, const raft::Judgement& judgement, raft:
                                                 ? node_name(static_cast<raft::NodeId>(fact.value()), catalog)
                                                 : std::to_string(fact.value()));
         if (fact.fact() == Fact::CurrentTerm) replace("next_term", std::to_string(fact.value() + 1));
-        if (fact.fact() == Fact::EntryIndex) replace("who_stores", spaced_names(holders));
+        if (fact.fact() == Fact::EntryIndex) replace("who_stores", catalog.names().spaced(holders));
     }
     if (value_of(judgement, Fact::CandidateIndex) && value_of(judgement, Fact::LastIndex)) {
         replace("candidate_end", log_end_text(judgement, Fact::CandidateIndex, Fact::CandidateTerm, catalog));

@@ -85,7 +85,7 @@ Observation observe_committed_entry(const Win& win, const Catalog& catalog) {
     return {catalog.fill("safety.see.committed", {{"leader", node_name(win.leader, catalog)},
                                                   {"term", std::to_string(win.term)},
                                                   {"index", std::to_string(win.commit_index)},
-                                                  {"op", command_text(win.committed_entry.command)},
+                                                  {"op", command_text(win.committed_entry.command, catalog.names())},
                                                   {"both", listed_names(win.overlap(), catalog)}})};
 }
 
@@ -180,7 +180,8 @@ std::string why_it_holds(Property property, const sim::World& world, const Win* 
 
 // A trace may report only the term of an entry.
 std::string contradicting_entry_text(const raft::Entry& entry, const Catalog& catalog) {
-    if (entry.command != raft::kUnknownEntry.command || entry.term == 0) return command_text(entry.command);
+    if (entry.command != raft::kUnknownEntry.command || entry.term == 0)
+        return command_text(entry.command, catalog.names());
     return catalog.fill("safety.unknown_command", {{"term", std::to_string(entry.term)}});
 }
 

@@ -20,7 +20,7 @@ std::string log_text(const sim::Server& server, const render::Catalog& catalog) 
     const raft::Index last_omitted = std::max(snapshot_index, last - std::min(last, kMaxSpokenEntries));
     std::vector<std::string> entries;
     for (raft::Index index = last_omitted + 1; index <= last; ++index)
-        entries.push_back(render::short_command(log.at(index).command));
+        entries.push_back(render::short_command(log.at(index).command, catalog.names()));
     std::string text;
     if (snapshot_index > 0) text = ". " + catalog.fill("spoken.snapshot", {{"index", std::to_string(snapshot_index)}});
     if (!entries.empty()) text += ". " + catalog.fill("spoken.log", {{"entries", raft::join(entries, ", ")}});

@@ -17,12 +17,12 @@ using render::Catalog;
 using StatusKind = why::Status::Kind;
 
 // Describes a node with its term and its last entry.
-CaptionFacts facts_of_node(const raft::Node& node) {
+CaptionFacts facts_of_node(const raft::Node& node, const render::Catalog& catalog) {
     const raft::Index last = node.log.last_index();
     return {.node = node.id,
             .term = node.current_term,
             .index = last,
-            .op = last == 0 ? std::string() : command_text(node.log.at(last).command)};
+            .op = last == 0 ? std::string() : command_text(node.log.at(last).command, catalog.names())};
 }
 
 bool is_committed_in_truth(const why::Status& status, const sim::World& world) {
@@ -31,7 +31,7 @@ bool is_committed_in_truth(const why::Status& status, const sim::World& world) {
 
 Caption caption_of_leader(const why::Status& status, const sim::World& world, const Catalog& catalog) {
     const raft::Node& leader = world.servers[status.node].node;
-    CaptionFacts facts = facts_of_node(leader);
+    CaptionFacts facts = facts_of_node(leader, catalog);
     facts.quorum = leader.configuration.quorum(raft::nodes_storing(leader, status.index));
     const auto text = [&](std::string_view key) { return fill_caption(key, facts, catalog); };
     const std::string copies = leader.configuration.is_joint() ? text("caption.joint") : text("caption.copies");
@@ -61,7 +61,7 @@ Caption caption_of_leader(const why::Status& status, const sim::World& world, co
 Caption caption_of_several_leaders(const why::Status& status, const sim::World& world, const Catalog& catalog) {
     const raft::Node& oldest = world.servers[status.node].node;
     const raft::Node& newest = world.servers[sim::leader_even_if_paused(world).value()].node;
-    CaptionFacts facts = facts_of_node(oldest);
+    CaptionFacts facts = facts_of_node(oldest, catalog);
     facts.nodes = status.nodes;
     facts.peer = newest.id;
     facts.other_term = newest.current_term;

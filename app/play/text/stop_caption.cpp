@@ -136,7 +136,7 @@ class StopWriter {
             if (named < raft::kMaxNodes) facts_.nodes.insert(named);
             caption_.subjects.insert(member.node);
         }
-        facts_.op = command_text(node_event().entry.command);
+        facts_.op = command_text(node_event().entry.command, catalog_.names());
         const bool has_own_text = stop_.kind != StopKind::Other && stop_.kind != StopKind::Flawed;
         if (facts_.nodes.size() > 1 && !has_own_text)
             caption_.text = full_sentence(title_of_similar_steps(facts_.nodes, last_, catalog_), catalog_);
@@ -361,10 +361,10 @@ class StopWriter {
             const sim::RecentRemoval& removal = server.recent.removal;
             if (removal.first != facts_.index || removal.entries.size() != 1) return false;
             if (server.node.log.last_index() < facts_.index) return false;
-            const std::string removed = command_text(removal.entries.entries()[0].command);
+            const std::string removed = command_text(removal.entries.entries()[0].command, catalog_.names());
             if (!facts_.old_op.empty() && facts_.old_op != removed) return false;
             facts_.old_op = removed;
-            facts_.op = command_text(server.node.log.at(facts_.index).command);
+            facts_.op = command_text(server.node.log.at(facts_.index).command, catalog_.names());
         }
         return facts_.op != facts_.old_op;
     }

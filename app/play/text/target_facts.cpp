@@ -150,7 +150,7 @@ void add_log_facts(Lines& lines, const raft::Node& node, const sim::World& world
 Lines node_lines(raft::NodeId id, const sim::World& world, const Catalog& catalog) {
     const sim::Server& server = world.servers[id];
     Lines lines;
-    if (const std::string name = name_in_trace(world, id); !name.empty())
+    if (const std::string name = name_in_trace(world, id, catalog.names()); !name.empty())
         add_fact(lines, catalog.get("facts.told_name"), name);
     const bool is_known = sim::Capabilities(world).knows_role(id);
     const bool has_term = sim::Capabilities(world).knows_term(id);
@@ -298,7 +298,7 @@ Lines entry_lines(const render::EntryTarget& target, const sim::World& world, co
     if (is_covered(target, world)) return snapshot_lines(world, sim::snapshot_of(server), catalog);
     const raft::Entry& entry = log.at(target.index);
     Lines lines;
-    add_fact(lines, catalog.get("facts.command"), command_text(entry.command));
+    add_fact(lines, catalog.get("facts.command"), command_text(entry.command, catalog.names()));
     add_fact(lines, catalog.get("facts.index"), std::to_string(target.index));
     if (entry.term != 0) add_fact(lines, catalog.get("facts.term"), std::to_string(entry.term));
     if (sim::Capabilities(world).knows_clients()) {
@@ -327,7 +327,7 @@ std::string entries_fact(const raft::LogSlice& entries, const Catalog& catalog) 
     for (const raft::Entry& entry : entries.entries()) {
         if (text.size() > kMaxLength) return text + " …";
         if (!text.empty()) text += ", ";
-        text += command_text(entry.command);
+        text += command_text(entry.command, catalog.names());
         if (entry.term != 0) text += " (term " + std::to_string(entry.term) + ')'; // as in Figure 2, in every language
     }
     return text;

@@ -5,7 +5,6 @@
 #include <chrono>
 
 #include "app/framework/text/short_text.h"
-#include "app/play/text/node_letters.h"
 #include "app/play/text/safety_text.h"
 #include "raft/core/join.h"
 #include "raft/file/text/problem.h"
@@ -35,18 +34,21 @@ std::string LogClock::full(sim::Time time) const {
                        brief(time));
 }
 
-std::string name_in_trace(const sim::World& world, raft::NodeId node) {
+std::string name_in_trace(const sim::World& world, raft::NodeId node, const sim::NodeNames& names) {
     const std::string name = file::printable(sim::Capabilities(world).original_name(node));
     const std::string label(sim::Capabilities(world).label(node));
-    if (label.empty()) return name == render::node_name(node) ? "" : name;
-    return label.ends_with(name) ? label : label + " (" + name + ')';
+    std::string full = name;
+    if (!label.empty()) full = label.ends_with(name) ? label : label + " (" + name + ')';
+    return full == names.of(node) ? "" : full;
 }
 
 std::string trace_names_text(const sim::World& world, const render::Catalog& catalog) {
-    std::vector<std::string> names(world.servers.size());
-    for (raft::NodeId node = 0; node < world.node_count(); ++node)
-        names[node] = name_in_trace(world, node);
-    return letters_text(names, catalog);
+    std::vector<std::string> pairs;
+    for (raft::NodeId node = 0; node < world.node_count(); ++node) {
+        const std::string name = name_in_trace(world, node, catalog.names());
+        if (!name.empty()) pairs.push_back(node_name(node, catalog) + " = " + name);
+    }
+    return raft::join(pairs, catalog.get("exam.comma"));
 }
 
 std::string finding_text(const check::Violation& finding, bool is_proved, const sim::World& world,

@@ -155,9 +155,10 @@ std::vector<std::string> imported_trace_settings(const sim::World& world, const 
     texts.emplace_back(catalog.get("conditions.told"));
     if (const LogClock clock(world); clock.is_known()) texts.push_back(clock.brief(world.now));
     for (raft::NodeId node = 0; node < world.node_count(); ++node) {
-        const std::string name = name_in_trace(world, node);
-        const bool is_labelled_on_stage = !sim::Capabilities(world).label(node).empty();
-        if (!name.empty() && !is_labelled_on_stage) texts.push_back(render::node_name(node) + " = " + name);
+        const std::string name = name_in_trace(world, node, catalog.names());
+        const bool is_labelled_on_stage =
+            !catalog.names().are_letters() || !sim::Capabilities(world).label(node).empty();
+        if (!name.empty() && !is_labelled_on_stage) texts.push_back(catalog.names().of(node) + " = " + name);
     }
     return texts;
 }

@@ -41,7 +41,7 @@ struct SubjectOf {
 
     QuestionSubject entry(raft::NodeId node, raft::Index index) const {
         const raft::Command& command = sim::log_of(world.servers[node]).at(index).command;
-        std::string item = command_text(command);
+        std::string item = command_text(command, catalog.names());
         if (command.op == raft::Op::Members) item = catalog.fill("ask.configuration", {{"members", item}});
         const bool is_blank = command == raft::kUnknownEntry.command || command == raft::make_foreign_command("–");
         if (is_blank) item = catalog.fill("ask.entry", {{"index", std::to_string(index)}});
@@ -299,9 +299,10 @@ std::string question_text(const why::Claim& claim, const sim::World& world, cons
 }
 
 AnswerText true_claim_text(const why::Claim& claim, const sim::World& world, const Catalog& catalog) {
-    AnswerText text{.title = capitalized(claim_text(claim, statement_suffix(claim, world), world, catalog)),
-                    .details = details_of(claim, world, catalog),
-                    .is_true = true};
+    AnswerText text{
+        .title = capitalized(claim_text(claim, statement_suffix(claim, world), world, catalog), catalog.names()),
+        .details = details_of(claim, world, catalog),
+        .is_true = true};
     if (const raft::NodeId reporter = reporter_of(claim, world); reporter != raft::kNobody)
         text.details = catalog.fill("trace.as_reported", {{"peer", node_name(reporter, catalog)}});
     return text;
@@ -342,7 +343,8 @@ std::string finding_text(const why::Finding& finding, const why::Claim& claim, c
     return capitalized(catalog.fill(kKeys[static_cast<std::size_t>(finding.kind)],
                                     {{"act", change_text(finding, sequence, world.node_count(), catalog)},
                                      {"at", seconds_text(finding.inputs_at)},
-                                     {"outcome", outcome}}));
+                                     {"outcome", outcome}}),
+                       catalog.names());
 }
 
 } // namespace app

@@ -232,7 +232,8 @@ void RunScreen::tick(const Style& style, double seconds) {
     send_held_requests();
     view_state_.seeking_for = session.progress() ? view_state_.seeking_for + seconds : 0;
 
-    update_panel_data(style);
+    // Since the style was made, a lesson may have moved on to a cluster with other names.
+    update_panel_data(style.touch_size > 0 ? named_language().touch_catalog : catalog());
     dismiss_outdated_refusal();
 }
 
@@ -246,17 +247,17 @@ void RunScreen::dismiss_outdated_refusal() {
     if (current_reason.key != notice->key) notice.reset();
 }
 
-void RunScreen::update_panel_data(const Style& style) {
+void RunScreen::update_panel_data(const render::Catalog& texts) {
     Session& session = document_.session();
     if (document_.lesson_in_control()) view_state_.compared_branch.reset(); // a lesson shows a single branch
     session.set_compared_branch(view_state_.compared_branch);
     if (view_state_.compared_branch) session.advance_other_branch(*view_state_.compared_branch);
     // Reset the timeline's hover state if it belongs to another run.
     if (memory_.timeline.run != session.run().identity(0)) memory_.timeline = {.run = session.run().identity(0)};
-    const Caption* caption = document_.lesson_in_control() ? nullptr : &update_caption(style);
-    data_ = panel_data(memory_.panel_data, session, view_state_,
-                       {memory_.side.events.load_range(), memory_.timeline.hovered, caption}, style.catalog,
-                       settings().language);
+    const Caption* caption = document_.lesson_in_control() ? nullptr : &update_caption(texts);
+    data_ =
+        panel_data(memory_.panel_data, session, view_state_,
+                   {memory_.side.events.load_range(), memory_.timeline.hovered, caption}, texts, settings().language);
     if (document_.lesson_in_control() && lesson()->run_beside() != nullptr && !view_state_.is_why_revealed()) {
         data_.comparison = &compare_in_lesson(memory_.panel_data.comparison, session, *lesson(), settings().language);
     }
@@ -265,15 +266,15 @@ void RunScreen::update_panel_data(const Style& style) {
             document_.lesson_in_control() ? lesson()->compiled_step().start : session.start_of_last_step();
         data_.variables_before_step = memory_.panel_data.variables.at(session, std::min(start, session.now()));
     }
-    update_message_card(style);
+    update_message_card(texts);
 }
 
 // The user's message takes precedence over the lesson's. Its card closes if the current branch does not have it.
-void RunScreen::update_message_card(const Style& style) {
+void RunScreen::update_message_card(const render::Catalog& texts) {
     const Session& session = document_.session();
     MessageData& message = memory_.panel_data.message;
     const auto card_of = [&](sim::MessageId id) {
-        return message.update(session.run(), session.position().branch, session.world(), id, style.catalog);
+        return message.update(session.run(), session.position().branch, session.world(), id, texts);
     };
     if (view_state_.open_message() != 0) {
         data_.message_card = card_of(view_state_.open_message());
@@ -287,7 +288,7 @@ void RunScreen::update_message_card(const Style& style) {
     data_.message_card = card_of(lesson() == nullptr ? 0 : focus_of(*lesson(), session.world()).message);
 }
 
-const Caption& RunScreen::update_caption(const Style& style) {
+const Caption& RunScreen::update_caption(const render::Catalog& texts) {
     using Playback = CaptionTrack::Playback;
     const Session& session = document_.session();
     Playback playback = session.playing() ? Playback::Playing : Playback::Paused;
@@ -302,7 +303,7 @@ const Caption& RunScreen::update_caption(const Style& style) {
                                                .has_time_for_each_stop = is_slowed,
                                                .language = settings().language,
                                                .every_message = view_state_.minor_events},
-                                              style.catalog);
+                                              texts);
 }
 
 RunContext RunScreen::context(const WindowContext& window) const {

@@ -20,6 +20,7 @@ class RunScreen final : public Screen {
 
     std::string place() const override;
     std::string title() const override { return (document_.has_unsaved_changes() ? "• " : "") + name(); }
+    sim::NodeNames node_names() const override { return document_.session().world().config.names; }
     std::string spoken_text() const override;
     ShareLink link() const override;
     std::string address() const override;
@@ -64,15 +65,15 @@ class RunScreen final : public Screen {
     std::string spoken_lesson_text() const;
     void clear_view_before(const SessionAction& action);
     void dismiss_outdated_refusal();
-    void update_panel_data(const Style& style);
-    void update_message_card(const Style& style);
+    void update_panel_data(const render::Catalog& texts);
+    void update_message_card(const render::Catalog& texts);
     void advance_lesson(double seconds);
-    const Caption& update_caption(const Style& style);
+    const Caption& update_caption(const render::Catalog& texts);
     void send_held_requests();
     void focus_question();
     void save_progress();
     const Settings& settings() const { return workspace().settings; }
-    const render::Catalog& catalog() const { return workspace().language().catalog; }
+    const render::Catalog& catalog() const { return named_language().catalog; }
 
     ViewState& view_state_;
     Document document_;

@@ -91,7 +91,7 @@ void draw_move_count(const Style& style, const ChallengePlayer& player) {
 // --- The state ---
 
 std::string ChallengeScreen::spoken_text() const {
-    const Language& language = workspace().language();
+    const Language& language = named_language();
     const Caption caption = caption_of(player_, exercise(), language);
     std::vector<std::string> sentences{caption.text, caption.note, caption.warning,
                                        localized_text(player_.breakage(), language.code)};

@@ -13,6 +13,7 @@ class ChallengeScreen final : public TaskScreen {
     ChallengeScreen(const Workspace& workspace, const std::shared_ptr<AssignmentWork>& work, std::size_t task)
         : TaskScreen(workspace, work, task), player_(work->resume_challenge(task)) {}
 
+    sim::NodeNames node_names() const override { return exercise().setup.config.names; }
     std::string spoken_text() const override;
     bool is_finished() const override { return player_.is_finished(); }
     void enter() override;

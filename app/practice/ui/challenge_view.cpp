@@ -36,7 +36,7 @@ bool is_about_logs(const practice::Attempt& start) {
 std::string spoken_cluster(const sim::World& world, const render::Catalog& catalog) {
     std::string text;
     for (const sim::Server& server : world.servers) {
-        text += render::node_name(server.node.id) + ": " + node_state_text(server, catalog);
+        text += catalog.names().of(server.node.id) + ": " + node_state_text(server, catalog);
         const raft::Log& log = sim::log_of(server);
         std::string terms;
         for (raft::Index i = sim::snapshot_of(server).last_index() + 1; i <= log.last_index(); ++i)

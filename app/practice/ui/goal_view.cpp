@@ -19,7 +19,8 @@ float draw_goal_node(render::Scene& scene, const Style& style, const lesson::Cha
     const render::NodeSymbol node{wanted.node, render::displayed_role_of(wanted.role, true)};
     const render::Point center{x + height / 2, height / 2};
     if (wanted.node != raft::kNobody) {
-        render::draw_node_symbol(scene, style.theme, node, center, height * 0.45F);
+        render::draw_node_symbol(scene, style.theme, node, style.catalog.names().brief(wanted.node), center,
+                                 height * 0.45F);
     } else {
         render::draw_node_body(scene, style.theme, node, center, height * 0.45F, height * 0.045F);
         if (wanted.role == raft::Role::Leader) render::draw_star(scene, center, height * 0.27F, style.theme.leader);

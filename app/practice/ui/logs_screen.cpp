@@ -94,8 +94,7 @@ void edit_buttons(const PageContext& context, const LogsEditor& editor) {
 }
 
 void draw_table(const PageContext& context, const LogsEditor& editor, bool hides_answers, float height) {
-    render::TermTable table =
-        hides_answers || editor.problem() ? table_of(editor.logs(), editor.labels()) : editor.table();
+    render::TermTable table = hides_answers || editor.problem() ? table_of(editor.logs()) : editor.table();
     table.growable_to = practice::kMaxEntries;
     render::View view = plain_view(context.style);
     view.selected = render::EntryTarget{editor.entry().node, editor.entry().index};
@@ -146,7 +145,7 @@ void draw_possibility(const PageContext& context, const LogsEditor& editor) {
     if (possibility.obstacle) color = style.theme.trouble_text;
     if (possibility.run) color = style.theme.leader_text;
     draw_logs_verdict(context, possibility_verdict(possibility, style.catalog), color,
-                      possibility_reason(possibility, editor.caveats(), editor.logs(), style.catalog, editor.labels()));
+                      possibility_reason(possibility, editor.caveats(), editor.logs(), style.catalog));
     watch_button(context, editor, LogsRun::Origin, "exam.play_origin");
 }
 
@@ -165,15 +164,14 @@ void draw_loss(const PageContext& context, const LogsEditor& editor) {
     if (is_safe) {
         draw_logs_verdict(context, style.text("quiz.no"), style.theme.leader_text, style.text("exam.stays"));
         if (editor.caveats().old_leader) {
-            prose(style, old_leader_text(logs, editor.caveats(), style.catalog, editor.labels()), style.theme.text,
-                  kSmall);
+            prose(style, old_leader_text(logs, editor.caveats(), style.catalog), style.theme.text, kSmall);
         }
         return;
     }
     if (!editor.loss())
         return draw_logs_verdict(context, style.text("exam.undecided"), style.theme.text, style.text("exam.gave_up"));
     draw_logs_verdict(context, loss_verdict(logs, node, index, style.catalog), style.theme.trouble_text,
-                      loss_text(*editor.loss(), style.catalog, editor.labels()));
+                      loss_text(*editor.loss(), style.catalog));
     watch_button(context, editor, LogsRun::Loss, "exam.play_loss");
 }
 
@@ -188,7 +186,7 @@ raft::NodeId node_choice_buttons(const PageContext& context, const LogsEditor& e
     for (raft::NodeId node = 0; node < editor.typed().logs.size(); ++node) {
         if (!offered.contains(node)) continue;
         const std::string label =
-            practice::label_of(node, editor.labels()) + "###" + std::string(key) + render::node_name(node);
+            practice::label_of(node, editor.labels()) + "###" + std::string(key) + sim::NodeNames().of(node);
         continue_row(style, label);
         if (segment_button(style, label, node == current)) chosen = node;
     }
@@ -215,9 +213,7 @@ void draw_repair(const PageContext& context, const LogsEditor& editor) {
     section_heading(style, style.text("quiz.kind_repair"));
     choose_repair_nodes(context, editor);
     if (editor.repair()) {
-        prose(style,
-              repair_text(*editor.repair(), editor.repair_nodes().follower, editor.logs(), style.catalog,
-                          editor.labels()),
+        prose(style, repair_text(*editor.repair(), editor.repair_nodes().follower, editor.logs(), style.catalog),
               style.theme.text, kSmall);
     }
     watch_button(context, editor, LogsRun::Repair, "exam.play_repair");
@@ -245,8 +241,8 @@ void draw_answers(const PageContext& context, const LogsEditor& editor, bool hid
     if (hides_answers) return prose(style, style.text("exam.hidden"), style.theme.muted_text);
     const bool is_pair = is_leader_and_follower(editor.typed());
     if (is_pair) choose_cluster_size(context, editor);
-    prose(style, assumptions_text(editor.logs(), editor.typed().logs.size(), style.catalog, editor.labels()),
-          style.theme.muted_text, kSmall);
+    prose(style, assumptions_text(editor.logs(), editor.typed().logs.size(), style.catalog), style.theme.muted_text,
+          kSmall);
     if (is_pair && editor.can_start()) draw_repair(context, editor);
     draw_possibility(context, editor);
     if (editor.can_start()) {
@@ -255,7 +251,7 @@ void draw_answers(const PageContext& context, const LogsEditor& editor, bool hid
     }
     if (editor.labels().empty()) return; // the table names the voters
     section_heading(style, style.text("quiz.kind_electable"));
-    prose(style, electable_text(editor.logs(), style.catalog, editor.labels()), style.theme.text, kSmall);
+    prose(style, electable_text(editor.logs(), style.catalog), style.theme.text, kSmall);
 }
 
 } // namespace
@@ -269,22 +265,20 @@ std::string LogsScreen::spoken_text() const {
     if (editor_.problem()) return logs_problem_text(*editor_.problem(), catalog);
     if (is_leader_and_follower(editor_.typed()) && editor_.repair()) {
         return lesson::strip_markup(
-            repair_text(*editor_.repair(), editor_.repair_nodes().follower, editor_.logs(), catalog, editor_.labels()));
+            repair_text(*editor_.repair(), editor_.repair_nodes().follower, editor_.logs(), catalog));
     }
-    return lesson::strip_markup(
-        possibility_reason(editor_.possibility(), editor_.caveats(), editor_.logs(), catalog, editor_.labels()));
+    return lesson::strip_markup(possibility_reason(editor_.possibility(), editor_.caveats(), editor_.logs(), catalog));
 }
 
 lesson::CompiledLesson LogsScreen::lesson_of_run(LogsRun run) const {
     const Languages& languages = workspace().languages;
     const lesson::Texts ending = in_all_languages(
         languages, [&](const render::Catalog& catalog) { return ending_of_run(editor_, run, catalog); });
-    return played_run_lesson(*editor_.run(run), logs_run_title_key(run), ending, languages, editor_.labels());
+    return played_run_lesson(*editor_.run(run), logs_run_title_key(run), ending, languages);
 }
 
 file::Scenario LogsScreen::cluster_with_logs() const {
-    const std::string letters = letters_text(editor_.labels(), workspace().language().catalog);
-    return {.name = letters.empty() ? title() : letters, .config = practice::cluster_with(editor_.logs())};
+    return {.name = title(), .config = practice::cluster_with(editor_.logs())};
 }
 
 bool LogsScreen::handle(const Action& action, Actions& consequences) {

@@ -66,8 +66,8 @@ class MoveList {
         }
         {
             const TextStyle text_style(style_, kSmall);
-            const std::string state =
-                render::node_name(node) + " · " + node_state_text(attempt_.world().servers[node], style_.catalog);
+            const std::string state = style_.catalog.names().of(node) + " · " +
+                                      node_state_text(attempt_.world().servers[node], style_.catalog);
             text_colored(ellipsize(state, ImGui::GetContentRegionAvail().x), theme_.muted_text);
         }
         for (raft::NodeId peer = 0; peer < nodes.size(); ++peer) {
@@ -140,7 +140,7 @@ class MoveList {
     }
 
     void node_button(raft::NodeId node, std::size_t messages) {
-        const std::string name = render::node_name(node);
+        const std::string name = style_.catalog.names().of(node);
         if (ImGui::InvisibleButton((name + "###node " + name).c_str(), {height_, height_}, ImGuiButtonFlags_EnableNav))
             state_.node = node;
         mark_item_on(node == state_.node);
@@ -153,8 +153,8 @@ class MoveList {
             scene.shapes.emplace_back(
                 item_box(ImGui::IsItemHovered() ? theme_.sunken : theme_.surface, {theme_.border, 1}));
         }
-        render::draw_node_symbol(scene, theme_, render::symbol_of(attempt_.world(), node), {height_ / 2, height_ / 2},
-                                 height_ * 0.3F);
+        render::draw_node_symbol(scene, theme_, render::symbol_of(attempt_.world(), node),
+                                 style_.catalog.names().brief(node), {height_ / 2, height_ / 2}, height_ * 0.3F);
         if (messages > 0) {
             const float radius = style_.em * 0.55F;
             const render::Point center{height_ - radius, radius};
@@ -188,8 +188,8 @@ class MoveList {
         render::Scene scene;
         scene.shapes.emplace_back(item_box(render::kNone, {theme_.border, 1, 4, 3}));
         paint_on_item(scene);
-        write_line(style_.catalog.fill("practice.empty_row",
-                                       {{"from", render::node_name(node)}, {"to", render::node_name(peer)}}),
+        write_line(style_.catalog.fill("practice.empty_row", {{"from", style_.catalog.names().of(node)},
+                                                              {"to", style_.catalog.names().of(peer)}}),
                    kSmall, 0.5F, render::Align::Left, theme_.muted_text);
     }
 

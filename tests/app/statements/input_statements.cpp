@@ -55,7 +55,7 @@ bool describes_link(const Phrase& said, const auto& link, bool cut, const sim::W
 // Returns whether {where} names the links that the input applies to.
 bool names_affected_links(const Phrase& said, const auto& input) {
     if (!input.from && !input.to) return said.phrase("where").key == "input.everywhere";
-    const auto name = [](std::optional<raft::NodeId> node) { return node ? render::node_name(*node) : ""; };
+    const auto name = [](std::optional<raft::NodeId> node) { return node ? sim::NodeNames().of(*node) : ""; };
     return said.text("where") == name(input.from) + " → " + name(input.to);
 }
 
@@ -72,7 +72,7 @@ bool is_percent(const Phrase& said, int percent, int implied_percent) {
 
 // Checks a {message} such as "RequestVote A → B".
 bool names_type_and_ends(const Phrase& said, const raft::Message& message) {
-    const auto name = [](raft::NodeId node) { return node == raft::kClientSide ? "" : render::node_name(node); };
+    const auto name = [](raft::NodeId node) { return node == raft::kClientSide ? "" : sim::NodeNames().of(node); };
     return said.text("message") ==
            std::string(name_of(message.body)) + " " + name(message.from) + " → " + name(message.to);
 }

@@ -199,7 +199,7 @@ bool is_tally(const CardClaim& claim) {
         claim.after().role != claim.before().role || claim.after().current_term != claim.before().current_term;
     if (has_won) after = sim::summarize(claim.message.body).positive ? before.union_with({claim.message.from}) : before;
     return claim.said.text("voters") ==
-           app::spaced_names(before) + (after == before ? "" : " → " + app::spaced_names(after));
+           sim::NodeNames().spaced(before) + (after == before ? "" : " → " + sim::NodeNames().spaced(after));
 }
 
 void add_states(Registry& registry) {

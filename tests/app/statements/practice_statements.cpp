@@ -439,8 +439,8 @@ const Registration kPractice([](Registry& registry) {
     // About the user's input and score.
     registry.general_texts({"exam.not_a_term", "exam.hole", "exam.several_logs", "exam.two_readings",
                             "exam.other_notation", "exam.other_columns", "exam.late_start", "exam.ignored",
-                            "exam.with_letters", "exam.too_many_entries", "practice.count", "practice.done",
-                            "quiz.score", "quiz.wrong", "marks.files", "teacher.ready"});
+                            "exam.too_many_entries", "practice.count", "practice.done", "quiz.score", "quiz.wrong",
+                            "marks.files", "teacher.ready"});
     // About hand-ins and marks, not about a cluster.
     registry.general_texts({"marks.assignment_unsaved",
                             "marks.task_changed",

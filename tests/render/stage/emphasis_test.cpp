@@ -107,7 +107,7 @@ TEST(Highlighting, halo_is_painted_under_its_target) {
 TEST(Highlighting, pointing_at_a_symbol_in_a_sentence_lights_what_it_names) {
     View view = render_tests::view();
     const auto lit_by = [&](std::string_view text) {
-        view.hovered_mention = find_mentions(text, 5).at(0);
+        view.hovered_mention = find_mentions(text, {5}).at(0);
         return draw(view).halos;
     };
     ASSERT_EQ(lit_by("D").size(), 1U);

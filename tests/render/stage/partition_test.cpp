@@ -17,7 +17,7 @@ TEST(Partition, groups_are_the_connected_nodes) {
     sim::World world = sim::make_world(render_tests::config(5));
     EXPECT_EQ(groups_of(world).count, 1);
     sim::apply(world, sim::Partition{{0, 1, 0, 1, 2, 0, 0, 0, 0}});
-    EXPECT_EQ(group_names(groups_of(world), 5), "A C | B D | E");
+    EXPECT_EQ(group_names(groups_of(world), 5, {}), "A C | B D | E");
     sim::apply(world, sim::Heal{});
     EXPECT_EQ(groups_of(world).count, 1);
 }
@@ -132,7 +132,7 @@ TEST_P(EveryPartition, is_drawn_without_moving_a_node_or_the_heal_button) {
             const Groups groups = groups_of(world);
             // Nine nodes have 21,146 partitions, so those into many groups are drawn in only one size.
             if (groups.count > 2 && nodes > 7 && !presenting) continue;
-            SCOPED_TRACE(testing::Message() << group_names(groups, nodes) << ", " << area.width << " wide");
+            SCOPED_TRACE(testing::Message() << group_names(groups, nodes, {}) << ", " << area.width << " wide");
             const Scene scene = stage_scene(world, view, area, cache);
             ASSERT_EQ(node_areas_in(scene), node_areas);
             ASSERT_GT(scene.heal_button.width, 0);
@@ -171,7 +171,7 @@ TEST(Partition, two_arcs_of_the_ring_get_one_straight_line) {
                 sim::apply(world, partition);
                 const std::vector<Curve> lines = partition_lines_of(layout, groups_of(world));
                 ASSERT_EQ(lines.size(), 1U);
-                EXPECT_EQ(lines[0].size(), 2U) << group_names(groups_of(world), nodes);
+                EXPECT_EQ(lines[0].size(), 2U) << group_names(groups_of(world), nodes, {});
             }
         }
     }

@@ -80,7 +80,7 @@ SymbolScope card_symbols(const Style& style, const RunContext& context) {
 // `size` is relative to Style::em.
 render::Paragraph layout_card_paragraph(const Style& style, const CardParagraph& paragraph, float size, float width) {
     const float scale = paragraph.small || paragraph.muted ? kSecondaryTextScale : 1;
-    return render::layout_sentence(text_runs(paragraph.text), SymbolScope::node_count(),
+    return render::layout_sentence(text_runs(paragraph.text), SymbolScope::nodes(),
                                    style.em * std::max(size * scale, min_text_size(style)), width);
 }
 

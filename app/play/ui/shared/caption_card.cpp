@@ -52,7 +52,7 @@ CaptionLayout layout_caption(const Style& style, const Caption& caption, const C
     layout.text_width = plan.size.x - 2 * layout.padding - right_margin;
     const auto height_of = [&](const std::string& text, float size) {
         if (text.empty()) return 0.0F;
-        const auto lines = render::layout_sentence(text_runs(text), SymbolScope::node_count(), style.em * size,
+        const auto lines = render::layout_sentence(text_runs(text), SymbolScope::nodes(), style.em * size,
                                                    layout.text_width, CatalogScope::catalog());
         return layout.gap + std::ceil(lines.height());
     };

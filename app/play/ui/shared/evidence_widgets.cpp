@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "app/framework/ui/rich_text.h"
+#include "render/draw.h"
 #include "third_party/imgui/outlines.h"
 
 namespace app {
@@ -132,11 +133,12 @@ void majority_tally(const Style& style, const MajorityTally& tally) {
         } else {
             draw_dashed_disc(style, {x, y}, radius);
         }
-        const TextStyle text_style(style, kSmall, render::Weight::Bold);
-        const char name = raft::name_of(node);
-        const ImVec2 size = ImGui::CalcTextSize(&name, &name + 1);
-        draw.AddText({std::round(x - size.x / 2), std::round(y - size.y / 2)},
-                     to_u32(matches ? style.theme.surface : style.theme.muted_text), &name, &name + 1);
+        const std::string name = style.catalog.names().brief(node);
+        const render::TextFormat format{em * (style.presenting ? kNormal : kSmall), render::Weight::Bold,
+                                        render::Align::Center, matches ? style.theme.surface : style.theme.muted_text};
+        render::Scene label;
+        render::write_centered(label, {x, y}, name, render::fitted(format, name, 1.7F * radius));
+        render::paint(label, draw, style.fonts);
         x += step;
     }
     majority_bracket(style, {corner.x, y + radius + em * 0.3F}, step * static_cast<float>(tally.needed) - radius * 0.5F,

@@ -106,7 +106,7 @@ void partition_chooser(const Style& style, const RunContext& context, Actions& a
         name_item(node_name(node, style.catalog));
         mark_item_on(partition.group[node] != 0);
         const bool hovered = ImGui::IsItemHovered() || (ImGui::GetIO().NavVisible && ImGui::IsItemFocused());
-        draw_partition_column(style, position, size, node_name(node, style.catalog), partition.group[node],
+        draw_partition_column(style, position, size, style.catalog.names().brief(node), partition.group[node],
                               leader == node, hovered);
     }
     const std::string label = input_text(partition, nodes, style.catalog) + "###partition_groups";
@@ -130,7 +130,7 @@ void partition_items(const Style& style, const RunContext& context, Actions& act
     for (const PartitionPreset& preset : partition_presets(world)) {
         const std::string label = style.imgui_label("faults." + preset.id, preset.id);
         if (preset.partition) {
-            const std::string groups = groups_text(*preset.partition, world.node_count());
+            const std::string groups = groups_text(*preset.partition, world.node_count(), style.catalog.names());
             input_item(style, label, world, *preset.partition, actions, groups.c_str());
         } else {
             const std::string_view reason = no_leader_partition_key(world);

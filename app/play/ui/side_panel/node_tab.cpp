@@ -200,7 +200,9 @@ EntryColumns columns_of_log(const Style& style, const sim::World& world, const r
         state_width = std::max(state_width, text_width(style.text(key)));
     const raft::NodeSet all = raft::NodeSet::first(world.node_count());
     const float command_width =
-        log.may_have_configuration() ? text_width(command_text(command_of(raft::Configuration{all, all}))) : 0;
+        log.may_have_configuration()
+            ? text_width(command_text(command_of(raft::Configuration{all, all}), style.catalog.names()))
+            : 0;
     const TextStyle text_style(style, kSmall);
     const float number_width =
         std::max({text_width(style.text("facts.index")), text_width(style.text("facts.term")), text_width("0000")});
@@ -240,7 +242,8 @@ void log_row(const Style& style, const sim::World& world, raft::NodeId node, con
     text_cell(std::to_string(index), style.theme.muted_text);
     term_cell(style, entry.term, entry.term == 0 ? "?" : std::to_string(entry.term));
     ImGui::TableNextColumn();
-    text_colored(ellipsize(command_text(entry.command), ImGui::GetContentRegionAvail().x), style.theme.text);
+    text_colored(ellipsize(command_text(entry.command, style.catalog.names()), ImGui::GetContentRegionAvail().x),
+                 style.theme.text);
     draw_entry_state(style, state, stacked);
 }
 

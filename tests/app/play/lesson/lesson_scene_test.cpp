@@ -5,6 +5,7 @@
 #include "app/play/files/open_document.h"
 #include "app/play/lesson/lesson_focus.h"
 #include "app/play/lesson/lesson_player.h"
+#include "raft/file/text/name_text.h"
 #include "render/stage/emphasis.h"
 #include "render/stage_scene.h"
 #include "render/theme.h"
@@ -114,9 +115,12 @@ TEST_P(StepScene, dims_no_node_that_its_text_names) {
         if (!render::highlights_anything(view, world)) continue;
         for (const std::string& language : lesson.lesson.languages) {
             const std::string text = lesson::strip_markup(lesson.step(step).text.in(language));
-            for (const render::Mention& mention : render::find_mentions(text, world.node_count())) {
+            for (const render::Mention& mention :
+                 render::find_mentions(text, {world.node_count(), world.config.names})) {
                 if (mention.kind != render::Mention::Kind::Node) continue;
-                EXPECT_TRUE(is_emphasized(view, world, render::NodeTarget{static_cast<raft::NodeId>(mention.number())}))
+                EXPECT_TRUE(is_emphasized(
+                    view, world,
+                    render::NodeTarget{*file::find_node(mention.text, world.node_count(), world.config.names)}))
                     << lesson.step(step).id << ": " << mention.text;
             }
         }

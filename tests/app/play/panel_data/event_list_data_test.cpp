@@ -383,7 +383,7 @@ TEST(Sentence, of_the_catalog_has_a_symbol_for_each_node_and_none_for_an_article
     for (const app::Language& language : app_tests::languages().all()) {
         const render::Catalog& catalog = language.catalog;
         const auto count_nodes = [&](const std::string& text) {
-            return std::ranges::count(render::find_mentions(text, 2, &catalog), render::Mention::Kind::Node,
+            return std::ranges::count(render::find_mentions(text, {2}, &catalog), render::Mention::Kind::Node,
                                       &render::Mention::kind);
         };
         for (const auto& [key, text] : catalog.all()) {
@@ -409,8 +409,8 @@ TEST(Sentence, of_the_catalog_has_a_symbol_for_each_node_and_none_for_an_article
     }
     // In "A lost message. A lost it.", only the second A, at offset 16, is a node.
     const render::Catalog catalog({{"lost", "A lost message. {node} lost it."}, {"old", "{node} set it"}});
-    EXPECT_EQ(render::find_mentions(catalog.fill("lost", {{"node", "A"}}), 5, &catalog).at(0).offset, 16U);
-    EXPECT_EQ(render::find_mentions("A set it", 5, &catalog).size(), 1U) << "grammar alone would allow the article";
+    EXPECT_EQ(render::find_mentions(catalog.fill("lost", {{"node", "A"}}), {5}, &catalog).at(0).offset, 16U);
+    EXPECT_EQ(render::find_mentions("A set it", {5}, &catalog).size(), 1U) << "grammar alone would allow the article";
 }
 
 TEST(Sentence, mentions_a_disabled_rule_that_was_ignored) {

@@ -25,7 +25,7 @@ std::vector<std::pair<std::string, std::string>> link_values(const Seen& seen, V
     for (raft::NodeId from = 0; from < seen.world.node_count(); ++from) {
         for (raft::NodeId to = 0; to < seen.world.node_count(); ++to) {
             if (from != to)
-                values.emplace_back(render::node_name(from) + " → " + render::node_name(to), value_of(from, to));
+                values.emplace_back(sim::NodeNames().of(from) + " → " + sim::NodeNames().of(to), value_of(from, to));
         }
     }
     return values;

@@ -250,7 +250,7 @@ void add_comparison_predicates(Registry& registry) {
                  // The value is either a list of nodes or a phrase, which has its own predicate.
                  return !phrases_in(seen.place.value).empty() ||
                         seen.place.value ==
-                            app::spaced_names(seen.nodes_that([](const Server& server) { return !server.up; }));
+                            sim::NodeNames().spaced(seen.nodes_that([](const Server& server) { return !server.up; }));
              }},
             {"compared.none_stopped",
              [](const Seen& seen) { return std::ranges::all_of(seen.world.servers, &Server::up); }},
