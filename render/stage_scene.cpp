@@ -20,6 +20,7 @@
 #include "render/stage/node_layout.h"
 #include "render/stage/node_picture.h"
 #include "render/stage/partition_picture.h"
+#include "render/stage/timing_labels.h"
 #include "render/stage/violation_picture.h"
 
 namespace render {
@@ -297,6 +298,7 @@ Scene stage_scene(const sim::World& world, const View& view, Rect whole_area, La
         draw_node(canvas, node);
         if (view.visible.logs && layout.has_logs_in_labels()) draw_log(canvas, node);
     }
+    draw_timing_labels(canvas);
     if (view.visible.clients) draw_clients(canvas, clients);
     draw_leases(canvas, lease_area);
     const PathContext paths{.area = below_leases,

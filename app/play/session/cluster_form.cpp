@@ -179,6 +179,29 @@ std::variant<Cluster, ClusterFormProblem> read_timing(const ClusterForm& form, c
     return cluster;
 }
 
+std::optional<sim::Range> parse_duration(std::string_view typed, sim::Time min) {
+    std::string text = file::normalize_name(typed);
+    const auto remove_unit = [&](std::string_view unit) {
+        const bool has_it = text.ends_with(unit);
+        if (has_it) text.resize(text.size() - unit.size());
+        return has_it;
+    };
+    const bool is_in_seconds = !remove_unit("ms") && !remove_unit("毫秒") && (remove_unit("s") || remove_unit("秒"));
+    const sim::Time scale = is_in_seconds ? sim::kSecond / sim::kMillisecond : 1;
+    for (const std::string_view dash : {"–", "~", "..", "to"}) {
+        if (const std::size_t at = text.find(dash); at != std::string::npos) text.replace(at, dash.size(), "-");
+    }
+    std::vector<sim::Time> ends;
+    for (const std::string_view part : file::split_at(text, '-')) {
+        const auto parsed = file::parse_milliseconds(file::normalize_text(part));
+        const auto* time = std::get_if<sim::Time>(&parsed);
+        if (time == nullptr || *time > sim::kMaxTiming / scale) return std::nullopt;
+        ends.push_back(*time * scale);
+    }
+    if (ends.size() > 2 || ends.front() < min || ends.front() > ends.back()) return std::nullopt;
+    return sim::Range{ends.front(), ends.back()};
+}
+
 void step_field(ClusterForm& form, ClusterField field, int direction) {
     const FieldBounds bounds = bounds_of(field);
     const FieldValue current = parse_field(bounds, file::normalize_text(form.text(field)));

@@ -4,6 +4,7 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -68,6 +69,10 @@ std::variant<Cluster, ClusterFormProblem> read_cluster_form(const ClusterForm& f
 
 // Like read_cluster_form(), but reads only the fields that may change during a run: the timing and the snapshot policy.
 std::variant<Cluster, ClusterFormProblem> read_timing(const ClusterForm& form, const sim::Config& base);
+
+// Reads a duration or a range in one field: "150", "150-300 ms" or "1.5 s". Returns nullopt unless it lies between
+// `min` and sim::kMaxTiming.
+std::optional<sim::Range> parse_duration(std::string_view typed, sim::Time min);
 
 // Steps the field up or down within its range. Text that is not a number becomes the minimum.
 void step_field(ClusterForm& form, ClusterField field, int direction);

@@ -1,11 +1,14 @@
 #include "app/play/ui/stage/context_menu.h"
 #include "app/play/commands/message_commands.h"
 
+#include <imgui_stdlib.h>
+
 #include <array>
 
 #include "app/framework/text/short_text.h"
 #include "app/framework/ui/widgets.h"
 #include "app/play/commands/cluster_commands.h"
+#include "app/play/session/cluster_form.h"
 #include "app/play/text/cluster_text.h"
 #include "app/play/text/why_not_text.h"
 #include "app/play/ui/shared/command_items.h"
@@ -14,7 +17,9 @@
 #include "app/play/ui/stage/members_bar.h"
 #include "raft/core/join.h"
 #include "raft/core/reflection.h"
+#include "raft/sim/capabilities.h"
 #include "raft/sim/world.h"
+#include "render/format.h"
 
 namespace app {
 namespace {
@@ -72,6 +77,68 @@ void clock_menu(const Style& style, const sim::World& world, raft::NodeId node, 
     }
 }
 
+// A duration that one node or link can have of its own.
+struct OwnDuration {
+    std::string label; // of the submenu
+    sim::Range current;
+    sim::Range like_others; // the value with which the input returns to the cluster's duration
+    sim::Time min = 0;
+    std::array<int, 4> offered_ms{};
+};
+
+// Offers a field for any duration, and a few usual ones. `input_for` turns a sim::Range into the input.
+void duration_menu(const Style& style, const sim::World& world, const OwnDuration& duration, const auto& input_for,
+                   Actions& actions) {
+    const Submenu menu(style, duration.label, sim::Capabilities(world).accepts_inputs());
+    if (!menu) return;
+    {
+        const CompactRows compact;
+        std::string text; // Dear ImGui keeps it while the user types
+        ImGui::SetNextItemWidth(12 * style.em);
+        const bool is_entered = ImGui::InputTextWithHint("###duration", render::milliseconds(duration.current).c_str(),
+                                                         &text, ImGuiInputTextFlags_EnterReturnsTrue);
+        describe_field(text, duration.label.substr(0, duration.label.find("###")));
+        if (is_entered) {
+            if (const auto range = parse_duration(text, duration.min)) {
+                actions.emplace_back(ApplyInputs(sim::Input(input_for(*range))));
+                ImGui::CloseCurrentPopup();
+            } else {
+                actions.emplace_back(ShowNotice{{.is_error = true,
+                                                 .key = "situation.bad_time",
+                                                 .values = {{"min", render::milliseconds(duration.min)}}}});
+            }
+        }
+    }
+    for (const int ms : duration.offered_ms) {
+        const sim::Time time = ms * sim::kMillisecond;
+        input_item(style, render::milliseconds(time) + "###ms_" + std::to_string(ms), world, input_for({time, time}),
+                   actions);
+    }
+    input_item(style, style.imgui_label("menu.like_others", "like_others"), world, input_for(duration.like_others),
+               actions);
+}
+
+void own_timeout_menu(const Style& style, const sim::World& world, raft::NodeId node, Actions& actions) {
+    const OwnDuration timeout{.label = style.imgui_label("setup.election", "own_timeout"),
+                              .current = sim::election_timeout(world, node),
+                              .like_others = sim::kTimeoutOfCluster,
+                              .min = sim::kMillisecond,
+                              .offered_ms = {100, 150, 300, 600}};
+    const auto input_for = [&](sim::Range range) { return sim::set_own_timeout(node, range); };
+    duration_menu(style, world, timeout, input_for, actions);
+}
+
+void own_delay_menu(const Style& style, const sim::World& world, const render::LinkTarget& link, Actions& actions) {
+    const sim::Range* own = world.network.latency(link.from, link.to);
+    const sim::Range usual = world.config.timing.latency;
+    const OwnDuration delay{.label = style.imgui_label("situation.delay", "own_delay"),
+                            .current = own != nullptr ? *own : usual,
+                            .like_others = usual,
+                            .offered_ms = {5, 20, 40, 100}};
+    const auto input_for = [&](sim::Range range) { return sim::Latency{range, link.from, link.to, /*both=*/true}; };
+    duration_menu(style, world, delay, input_for, actions);
+}
+
 // Lists the nodes to which this leader can transfer leadership.
 void transferee_menu(const Style& style, const RunContext& context, raft::NodeId leader, Actions& actions) {
     const int nodes = context.world.node_count();
@@ -124,6 +191,7 @@ void node_menu(const Style& style, const RunContext& context, raft::NodeId node,
     item(Command::KillOrRestart, server.up ? "menu.kill" : "menu.restart");
     item(Command::PauseOrResume, server.paused ? "menu.resume" : "menu.pause");
     item(Command::FireTimer, is_leader ? "menu.beat" : "menu.timeout");
+    own_timeout_menu(style, world, node, actions);
     menu_separator();
     item(Command::IsolateOrRejoin, is_isolated(world, node) ? "menu.rejoin" : "menu.isolate");
     menu_separator();
@@ -207,6 +275,7 @@ void link_menu(const Style& style, const sim::World& world, const render::LinkTa
     item("menu.mend", a + " → " + b, "mend_forth", sim::RestoreLink{link.from, link.to, false});
     item("menu.mend", b + " → " + a, "mend_back", sim::RestoreLink{link.to, link.from, false});
     menu_separator();
+    own_delay_menu(style, world, link, actions);
     messages_items(style, world, messages_between(world, link.from, link.to), actions);
 }
 
