@@ -3,6 +3,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <nlohmann/json.hpp>
 #include <string>
 #include <vector>
@@ -12,9 +13,11 @@
 #include "app/practice/assumed_cluster.h"
 #include "app/practice/practice_text.h"
 #include "app/system/exit_code.h"
+#include "app/system/file_system.h"
+#include "app/system/os/atomic_file.h"
 #include "raft/file/text/json_writer.h"
+#include "raft/file/text/name_text.h"
 #include "raft/file/text/typed_text.h"
-#include "render/format.h"
 
 namespace app {
 namespace {
@@ -52,24 +55,49 @@ std::string typed_text(const std::vector<std::string>& arguments) {
     return text;
 }
 
-// Returns the logs as they were understood, with a column for each index.
+// Returns whether the argument is meant as the name of a file, even one that is missing.
+bool looks_like_file(const std::string& argument) {
+    const std::string name = file::normalize_name(argument);
+    if (name.find('\n') != std::string::npos) return false;
+    constexpr std::array kExtensions{".txt", ".md", ".csv", ".tsv", ".tex", ".json", ".log"};
+    return std::ranges::any_of(kExtensions, [&](const char* extension) { return name.ends_with(extension); });
+}
+
+// A single argument names a file also if there is one, or if it would otherwise be only a label.
+bool is_file_argument(const std::string& argument) {
+    if (argument == "-" || looks_like_file(argument)) return true;
+    if (argument.find_first_not_of("0123456789 ,-") == std::string::npos) return false;
+    if (std::error_code error; std::filesystem::exists(argument, error)) return true;
+    const auto parsed = practice::read_typed_logs(argument);
+    const auto* typed = std::get_if<practice::TypedLogs>(&parsed);
+    return typed != nullptr && !typed->labels.empty() && practice::highest_term(typed->logs) == 0 &&
+           argument.find_first_of(": \n") == std::string::npos;
+}
+
+// Returns the logs as they were understood, with a column for each typed index.
 std::string table_text(const practice::TypedLogs& typed, const render::Catalog& catalog) {
     const std::string_view heading = catalog.get("logs.index");
     std::size_t width = heading.size();
     for (const std::string& label : typed.labels)
         width = std::max(width, label.size());
     practice::Terms indexes;
+    for (const practice::LogRow& row : typed.logs) {
+        while (typed.assumed_entries + indexes.size() < row.terms.size())
+            indexes.push_back(typed.assumed_entries + indexes.size() + 1);
+    }
+    const std::size_t cell_width =
+        std::max<std::size_t>(3, std::to_string(typed.assumed_entries + indexes.size()).size() + 1);
     std::string rows;
     for (raft::NodeId node = 0; node < typed.logs.size(); ++node) {
         const practice::LogRow& row = typed.logs[node];
-        while (indexes.size() < row.terms.size())
-            indexes.push_back(indexes.size() + 1);
-        rows += fmt::format("{:{}}{:3}", practice::label_of(node, typed.labels), width, fmt::join(row.terms, ""));
-        if (row.terms.empty()) rows += "  -";
+        const auto terms = std::span(row.terms).subspan(static_cast<std::size_t>(typed.assumed_entries));
+        rows +=
+            fmt::format("{:{}}{:{}}", practice::label_of(node, typed.labels), width, fmt::join(terms, ""), cell_width);
+        if (terms.empty()) rows += "  -";
         if (row.current_term) rows += fmt::format("  @{}", *row.current_term);
         rows += '\n';
     }
-    std::string text = fmt::format("{:{}}{:3}\n", heading, width, fmt::join(indexes, "")) + rows;
+    std::string text = fmt::format("{:{}}{:{}}\n", heading, width, fmt::join(indexes, ""), cell_width) + rows;
     if (const std::string notes = reading_notes(typed, catalog); !notes.empty()) text += notes + '\n';
     return text;
 }
@@ -85,8 +113,8 @@ LogsAnswers answers_about(const practice::TypedLogs& typed, std::optional<std::s
     LogsAnswers answers;
     answers.cluster = assumed_cluster(typed, nodes);
     const practice::Logs& logs = answers.cluster.logs;
-    answers.possibility = practice::possibility_of(logs);
-    if (is_leader_and_follower(typed) && can_start_with(logs)) {
+    answers.possibility = possibility_with_commands(answers.cluster);
+    if (is_leader_and_follower(typed) && can_start_with(answers.cluster)) {
         answers.repair_nodes = default_repair_nodes(answers.cluster, typed.logs.size());
         answers.repair = practice::repair_of(logs, answers.repair_nodes.leader, answers.repair_nodes.follower);
     }
@@ -100,7 +128,7 @@ file::Json cluster_answers_json(const practice::Logs& logs, const practice::Poss
         const raft::NodeSet voters = practice::voters_of(logs, node);
         if (!practice::is_majority(logs, voters)) continue;
         for (const char name : raft::names_of(voters))
-            electable[sim::NodeNames().of(node)].push_back(std::string(1, name));
+            electable[practice::label_of(node, {})].push_back(std::string(1, name));
     }
     const std::optional<bool> is_possible = possibility.is_possible();
     return {{"possible", is_possible ? file::Json(*is_possible) : file::Json()},
@@ -112,15 +140,16 @@ file::Json cluster_answers_json(const practice::Logs& logs, const practice::Poss
 std::string json_of(const practice::TypedLogs& typed, const LogsAnswers& answers) {
     const bool has_more_nodes = answers.cluster.logs.size() > typed.logs.size();
     file::Json json =
-        cluster_answers_json(typed.logs, has_more_nodes ? practice::possibility_of(typed.logs) : answers.possibility);
+        cluster_answers_json(typed.logs, has_more_nodes ? possibility_with_commands(typed) : answers.possibility);
     for (raft::NodeId node = 0; node < typed.logs.size(); ++node) {
         json["logs"].push_back(typed.logs[node].terms);
         json["labels"].push_back(practice::label_of(node, typed.labels));
+        if (typed.logs[node].is_down) json["down"].push_back(practice::label_of(node, {}));
     }
     if (typed.assumed_entries > 0) json["assumed_entries"] = typed.assumed_entries;
     if (answers.repair) {
-        json["repair"] = {{"leader", sim::NodeNames().of(answers.repair_nodes.leader)},
-                          {"follower", sim::NodeNames().of(answers.repair_nodes.follower)},
+        json["repair"] = {{"leader", practice::label_of(answers.repair_nodes.leader, {})},
+                          {"follower", practice::label_of(answers.repair_nodes.follower, {})},
                           {"rejected", answers.repair->rejected},
                           {"kept", answers.repair->kept}};
     }
@@ -157,9 +186,17 @@ int answer(const LogsOptions& options) {
     const auto languages = load_languages_requiring(options.language);
     if (const int* code = std::get_if<int>(&languages)) return *code;
     const render::Catalog& catalog = std::get<Languages>(languages).get(options.language).catalog;
-    const auto parsed = practice::read_typed_logs(typed_text(options.logs));
+    const bool reads_file = options.logs.size() == 1 && is_file_argument(options.logs.front());
+    if (!reads_file && std::ranges::any_of(options.logs, looks_like_file))
+        return report_bad_usage("LOG", "names a file among other arguments, expected either one file or logs");
+    const std::string source = reads_file ? options.logs.front() : "LOG";
+    const auto text = reads_file ? read_text_file(source) : typed_text(options.logs);
+    if (const auto* problem = std::get_if<file::Problem>(&text)) return report_bad_input(source, *problem);
+    if (reads_file && source != "-" && !options.out.empty() && os::same_file(options.out, source))
+        return report_bad_usage("--out", "is the input file, expected another file");
+    const auto parsed = practice::read_typed_logs(std::get<std::string>(text));
     if (const auto* problem = std::get_if<practice::LogsProblem>(&parsed))
-        return report_bad_input("LOG", "reading", logs_problem_text(*problem, catalog));
+        return report_bad_input(source, "reading", logs_problem_text(*problem, catalog));
 
     const auto& typed = std::get<practice::TypedLogs>(parsed);
     if (options.nodes && *options.nodes < typed.logs.size()) {
@@ -169,11 +206,13 @@ int answer(const LogsOptions& options) {
     const LogsAnswers answers = answers_about(typed, options.nodes);
     const practice::Possibility& possibility = answers.possibility;
     if (possibility.run && !options.out.empty()) {
-        const int code = write_output(options.out, file::write_scenario(possibility.run->scenario), kExitSuccess);
+        file::Scenario scenario = possibility.run->scenario;
+        scenario.config.names = file::closest_names(answers.cluster.labels);
+        const int code = write_output(options.out, file::write_scenario(scenario), kExitSuccess);
         if (code != kExitSuccess || options.out == "-") return code;
     }
     const std::string notes = reading_notes(typed, catalog);
-    if (options.json && !notes.empty()) report_notes("LOG", std::array{notes});
+    if (options.json && !notes.empty()) report_notes(source, std::array{notes});
     return print(options.json ? json_of(typed, answers)
                               : report_of(typed, answers, catalog.with_names(sim::NodeNames(answers.cluster.labels))),
                  kExitSuccess);
@@ -188,7 +227,7 @@ void add_logs(Subcommand& program) {
     command.parser()
         .add_option(
             "LOG", options.logs,
-            R"(The terms of each node's entries, such as "1 1 4"; "1 1 4 @5" adds its current term. Or a whole pasted table)")
+            R"(The terms of each node's entries, such as "1 1 4"; "1 1 4 @5" adds its current term. Or a whole pasted table, or a file; - is standard input)")
         ->required();
     command.option(
         "--nodes", "N",

@@ -1,9 +1,8 @@
 #include "app/practice/assumed_cluster.h"
 
 #include <algorithm>
-#include <span>
+#include <tuple>
 
-#include "raft/practice/possibility.h"
 #include "raft/sim/disk_check.h"
 
 namespace app {
@@ -22,22 +21,34 @@ practice::TypedLogs assumed_cluster(practice::TypedLogs typed, std::optional<std
 }
 
 RepairNodes default_repair_nodes(const practice::TypedLogs& cluster, std::size_t typed_count) {
-    const auto logs = std::span(cluster.logs).first(typed_count);
+    const practice::Logs& logs = cluster.logs;
     const auto best_node = [&](const auto& score) {
-        return static_cast<raft::NodeId>(std::ranges::max_element(logs, {}, score) - logs.begin());
+        raft::NodeId best = 0;
+        for (raft::NodeId node = 1; node < typed_count; ++node) {
+            if (score(node) > score(best)) best = node;
+        }
+        return best;
     };
-    raft::NodeId leader = best_node([](const practice::LogRow& row) { return practice::last_position(row.terms); });
-    if (cluster.leader && practice::electable_nodes(cluster.logs).contains(*cluster.leader)) leader = *cluster.leader;
-    const raft::NodeId follower = best_node([&](const practice::LogRow& row) {
-        const bool is_follower = &row != &logs[leader];
-        const auto lost_entries = row.terms.size() - practice::common_prefix_length(logs[leader].terms, row.terms);
-        return std::pair(is_follower, lost_entries);
+    const raft::NodeSet electable = practice::electable_nodes(logs);
+    const raft::NodeId leader = best_node([&](raft::NodeId node) {
+        return std::tuple(electable.contains(node), cluster.leader == node, practice::last_position(logs[node].terms));
+    });
+    const raft::NodeId follower = best_node([&](raft::NodeId node) {
+        const auto lost_entries =
+            logs[node].terms.size() - practice::common_prefix_length(logs[leader].terms, logs[node].terms);
+        return std::tuple(node != leader, practice::can_reach(logs, leader, node), lost_entries);
     });
     return {leader, follower};
 }
 
-bool can_start_with(const practice::Logs& logs) {
-    return !practice::plain_obstacle(logs) && !sim::find_problem(practice::cluster_with(logs));
+bool can_start_with(const practice::TypedLogs& cluster) {
+    return !practice::plain_obstacle(cluster.logs) && !practice::obstacle_of_commands(cluster) &&
+           !sim::find_problem(practice::cluster_with(cluster.logs));
+}
+
+practice::Possibility possibility_with_commands(const practice::TypedLogs& cluster, std::size_t effort) {
+    if (const auto obstacle = practice::obstacle_of_commands(cluster)) return {std::nullopt, obstacle};
+    return practice::possibility_of(cluster.logs, effort);
 }
 
 } // namespace app

@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "raft/practice/logs.h"
+#include "raft/practice/possibility.h"
 
 namespace app {
 
@@ -22,10 +22,15 @@ inline bool is_leader_and_follower(const practice::TypedLogs& typed) {
 practice::TypedLogs assumed_cluster(practice::TypedLogs typed, std::optional<std::size_t> nodes);
 
 // Chooses among the first `typed_count` nodes. The leader is the one that the text names, if it can be elected, and
-// otherwise has the most up-to-date log. The follower is the one that loses the most entries.
+// otherwise has the most up-to-date log among those that can. Of the nodes that it reaches, the follower loses the most
+// entries.
 RepairNodes default_repair_nodes(const practice::TypedLogs& cluster, std::size_t typed_count);
 
 // Returns whether a cluster can start with these logs on its disks.
-bool can_start_with(const practice::Logs& logs);
+bool can_start_with(const practice::TypedLogs& cluster);
+
+// Like practice::possibility_of(), but it also compares the commands.
+practice::Possibility possibility_with_commands(const practice::TypedLogs& cluster,
+                                                std::size_t effort = practice::kFullEffort);
 
 } // namespace app

@@ -46,7 +46,7 @@ void LogsEditor::answer() {
     search(kEffortPerKeystroke);
     const bool is_decided = possibility_.is_possible().has_value();
     seconds_until_search_ = is_decided ? std::nullopt : std::optional(kPauseSeconds);
-    can_start_ = can_start_with(logs());
+    can_start_ = can_start_with(cluster_);
     table_ = table_of(logs());
     table_.growable_to = practice::kMaxEntries;
     add_voters(table_, logs());

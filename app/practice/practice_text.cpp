@@ -191,12 +191,25 @@ std::string electable_text(const practice::Logs& logs, const Catalog& catalog) {
             "exam.can_win", {{"node", node_name(node, catalog)}, {"voters", listed_names(voters, catalog)}});
         append_sentence(text, can_win, catalog);
     }
+    if (text.empty()) text = catalog.get("exam.nobody_wins");
     append_sentence(text, catalog.get("exam.up_to_date"), catalog);
     return text;
 }
 
 std::string assumptions_text(const practice::Logs& logs, std::size_t typed_count, const Catalog& catalog) {
     std::string text = catalog.fill("exam.assumes", {{"count", to_string(logs.size())}});
+    raft::NodeSet down;
+    for (raft::NodeId node = 0; node < logs.size(); ++node) {
+        if (logs[node].is_down) down.insert(node);
+    }
+    if (!down.empty()) {
+        append_sentence(text,
+                        catalog.fill("exam.assumes_down",
+                                     {{"count", to_string(down.size())}, {"nodes", listed_names(down, catalog)}}),
+                        catalog);
+    }
+    if (std::ranges::any_of(logs, [](const practice::LogRow& row) { return !row.cut_off_from.empty(); }))
+        append_sentence(text, catalog.get("exam.assumes_cuts"), catalog);
     const raft::NodeSet others = raft::NodeSet::first(static_cast<int>(logs.size()))
                                      .without(raft::NodeSet::first(static_cast<int>(typed_count)));
     if (others.empty()) return text;
@@ -277,13 +290,16 @@ std::string repair_text(const practice::Repair& repair, raft::NodeId follower, c
                                                            {"term", to_string(repair.run.leaderships.front().term)},
                                                            {"index", to_string(logs[leader].terms.size() + 1)}});
     append_sentence(text, fill(rejected.empty() ? "exam.matches_at_once" : "exam.backs_up"), catalog);
-    const bool leader_skips_indexes = logs[follower].terms.size() + 1 < logs[leader].terms.size();
-    if (leader_skips_indexes) append_sentence(text, fill("exam.skips"), catalog);
+    std::vector<std::string> by_figure_2;
+    for (raft::Index index = logs[leader].terms.size(); index > repair.kept; --index)
+        by_figure_2.push_back(to_string(index));
+    if (repair.rejected.size() < by_figure_2.size()) append_sentence(text, fill("exam.skips"), catalog);
     if (!rejected.empty()) {
         append_sentence(
             text,
             catalog.fill("exam.paper_rejections", {{"next", to_string(logs[leader].terms.size() + 1)},
-                                                   {"count", to_string(logs[leader].terms.size() - repair.kept)}}),
+                                                   {"count", to_string(by_figure_2.size())},
+                                                   {"rejected", raft::join(by_figure_2, catalog.get("exam.comma"))}}),
             catalog);
     }
     const bool removes_entries = repair.kept < logs[follower].terms.size();
