@@ -6,7 +6,7 @@
 #include "app/framework/action.h"
 #include "app/framework/workspace.h"
 #include "app/practice/assignment_work.h"
-#include "app/practice/logs_editor.h"
+#include "app/practice/setup_editor.h"
 
 namespace app {
 
@@ -20,7 +20,7 @@ struct PracticeState {
     PracticeProgress progress;
     std::shared_ptr<AssignmentWork> challenges; // the shipped ones
     // A new screen of typed logs begins with these, so that Back does not lose them.
-    std::optional<LogsEditor> last_typed_logs;
+    std::optional<SetupEditor> last_setup;
 };
 
 PracticeState& practice_state(const Workspace& workspace);

@@ -6,7 +6,7 @@
 #include "app/practice/assignment_files.h"
 #include "app/practice/practice_text.h"
 #include "app/practice/ui/exam_screen.h"
-#include "app/practice/ui/logs_screen.h"
+#include "app/practice/ui/setup_screen.h"
 #include "app/practice/ui/practice_screen.h"
 #include "app/practice/ui/random_question_screen.h"
 #include "app/practice/ui/task_screen.h"
@@ -133,8 +133,8 @@ bool apply_practice_action(const Workspace& workspace, const Screen* /*top*/, co
             PushScreen{make_task_screen(workspace, practice_state(workspace).challenges, challenge->index)});
     } else if (const auto* question = action.get_if<OpenRandomQuestion>()) {
         consequences.emplace_back(PushScreen{std::make_shared<RandomQuestionScreen>(workspace, question->kind)});
-    } else if (action.is<OpenTypedLogs>()) {
-        consequences.emplace_back(PushScreen{std::make_shared<LogsScreen>(workspace)});
+    } else if (action.is<OpenSetup>()) {
+        consequences.emplace_back(PushScreen{std::make_shared<SetupScreen>(workspace)});
     } else if (action.is<OpenExam>()) {
         consequences.push_back(open_exam(workspace));
     } else {
@@ -151,7 +151,7 @@ Feature practice_feature() {
         .places = {{"practice", make_screen<PracticeScreen>}},
         .item_kinds = {make_item_kind<ChallengeItemKind>, make_item_kind<QuestionItemKind>,
                        make_item_kind<ExamItemKind>},
-        .commands = {{"exam.title", OpenTypedLogs{}}},
+        .commands = {{"exam.title", OpenSetup{}}},
         .link_keys = {{kChallengeKind, challenges_path}, {kQuestionKind}, {kExamKind}},
         .file_types = {.from_lesson = open_shipped_challenges},
         .apply = apply_practice_action,

@@ -6,7 +6,7 @@
 
 #include "app/framework/ui/cards.h"
 #include "app/practice/practice_state.h"
-#include "app/practice/ui/logs_screen.h"
+#include "app/practice/ui/setup_screen.h"
 
 namespace app {
 
@@ -41,7 +41,7 @@ void PracticeScreen::draw_buttons(const PageContext& context) const {
     if (page_button(context,
                     {.key = key, .is_enabled = next != challenges.end(), .is_primary = true, .begins_row = true}))
         context.actions.push_back(course.action_to_open(**next));
-    action_button(context, {"exam.title"}, OpenTypedLogs{});
+    action_button(context, {"exam.title"}, OpenSetup{});
     action_button(context, {"break.title"}, ShowDialog{Dialog::BreakIt});
     for (const FeatureCommand& command : offered_commands(workspace(), place()))
         action_button(context, {command.label}, command.action);

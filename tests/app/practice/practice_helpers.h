@@ -12,7 +12,7 @@
 #include "app/homework/ui/review_screen.h"
 #include "app/practice/ui/challenge_screen.h"
 #include "app/practice/ui/exam_screen.h"
-#include "app/practice/ui/logs_screen.h"
+#include "app/practice/ui/setup_screen.h"
 #include "app/practice/ui/question_screen.h"
 #include "app/practice/ui/random_question_screen.h"
 #include "tests/app/interface.h"

@@ -108,7 +108,7 @@ TEST(TypedLogs, are_answered_as_they_are_typed_and_their_runs_can_be_watched) {
     ui.click("exam.clear");
     ui.click("logs_text");
     ui.type("1 2 / 1 2 / 1 3");
-    const practice::Logs logs = screen_as<app::LogsScreen>(ui).editor().logs();
+    const practice::Logs logs = screen_as<app::SetupScreen>(ui).editor().logs();
     EXPECT_EQ(practice::write_logs(logs), "1 2\n1 2\n1 3");
     ui.click("exam.play_origin");
     ui.apply(app::GoToStep{ui.program().lesson()->lesson().steps.size() - 1});
@@ -126,7 +126,7 @@ TEST(TypedLogs, keep_their_labels_when_edited_and_get_no_answers_while_unreadabl
     ui.click("exam.title");
     ui.apply(app::EditLogs{{}, "Server 1  1 2\nServer 2  1"});
     ui.click("exam.raise_term");
-    EXPECT_EQ(screen_as<app::LogsScreen>(ui).editor().text(), "Server 1: 1 3\nServer 2: 1");
+    EXPECT_EQ(screen_as<app::SetupScreen>(ui).editor().text(), "Server 1: 1 3\nServer 2: 1");
     EXPECT_TRUE(ui.exists("exam.play_origin"));
     ui.apply(app::EditLogs{{}, "1 - 2"});
     EXPECT_FALSE(ui.exists("exam.play_origin"));
@@ -135,9 +135,9 @@ TEST(TypedLogs, keep_their_labels_when_edited_and_get_no_answers_while_unreadabl
 
 TEST(TypedLogs, two_are_part_of_a_larger_cluster_unless_the_user_says_otherwise) {
     Interface ui;
-    ui.apply(app::OpenTypedLogs{});
+    ui.apply(app::OpenSetup{});
     ui.apply(app::OpenPastedText{"leader: 2 5 5 5\nfollower: 2 3 3"});
-    const app::LogsEditor& editor = screen_as<app::LogsScreen>(ui).editor();
+    const app::SetupEditor& editor = screen_as<app::SetupScreen>(ui).editor();
     EXPECT_TRUE(ui.program().screen().spoken_text().starts_with(
         "Suppose that leader wins term 6 and appends a new entry at index 5. follower rejects"));
     EXPECT_TRUE(editor.possibility().run);
@@ -149,7 +149,7 @@ TEST(TypedLogs, two_are_part_of_a_larger_cluster_unless_the_user_says_otherwise)
 }
 
 TEST(TypedLogs, are_repaired_by_the_node_that_the_text_calls_the_leader) {
-    app::LogsEditor editor;
+    app::SetupEditor editor;
     for (const char* text :
          {"follower: 1 3 / leader: 1 2", "S1: 1 3 / S2 (leader): 1 2", "C: 1 3 (old leader) / D: 1 2 <- leader"}) {
         editor.edit(text);
@@ -160,7 +160,7 @@ TEST(TypedLogs, are_repaired_by_the_node_that_the_text_calls_the_leader) {
 }
 
 TEST(TypedLogs, an_entry_that_conflicts_with_a_safe_one_can_be_lost) {
-    app::LogsEditor editor;
+    app::SetupEditor editor;
     editor.edit("1 3 / 1 3 / 1 2");
     editor.select(app::TypedEntry{2, 2}); // the second entry of the third log
     EXPECT_EQ(editor.table().safe, (practice::Terms{1, 3}));
@@ -168,7 +168,7 @@ TEST(TypedLogs, an_entry_that_conflicts_with_a_safe_one_can_be_lost) {
 }
 
 TEST(TypedLogs, the_bar_for_safe_entries_lies_under_no_other_entry) {
-    app::LogsEditor editor;
+    app::SetupEditor editor;
     editor.edit("2 3 4 / 2 5 / 2 5");
     render::View view;
     view.theme = &render::light_theme();

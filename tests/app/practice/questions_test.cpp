@@ -174,7 +174,7 @@ TEST(Questions, a_run_of_typed_logs_ends_with_its_answer) {
                                       {app::LogsRun::Loss, "Entry 3 of term 2 is no longer in any log"},
                                       {app::LogsRun::Repair, "D now has the log of A. **It has kept 2 of"}}) {
         Interface ui;
-        ui.apply(app::OpenTypedLogs{});
+        ui.apply(app::OpenSetup{});
         ui.apply(app::WatchLogsRun{{}, run});
         ASSERT_NE(ui.program().lesson(), nullptr);
         const lesson::CompiledLesson& shown = ui.program().lesson()->lesson();

@@ -221,10 +221,10 @@ TEST(Accessibility, a_menu_button_opens_and_closes_its_menu) {
 
 TEST(Accessibility, a_field_can_be_filled_and_emptied) {
     Interface ui({.page = "place=practice"});
-    ui.apply(app::OpenTypedLogs{});
+    ui.apply(app::OpenSetup{});
     for (const std::string text : {"1 1 2\n1 1\n1 3", ""}) {
         request(ui, Kind::Fill, Role::TextArea, "Logs", text);
-        EXPECT_EQ(screen_as<app::LogsScreen>(ui).editor().text(), text);
+        EXPECT_EQ(screen_as<app::SetupScreen>(ui).editor().text(), text);
         EXPECT_EQ(find_node(ui, Role::TextArea, "Logs").value().value, text);
     }
 }

@@ -97,7 +97,7 @@ TEST(TwoScreens, of_typed_logs) {
         ui.choose({"place_practice", "exam.title", "exam.clear"});
         fill_field(ui, "logs_text", is_first ? "1 2 / 1" : "1 3 / 1 3");
     };
-    expect_both_keep_their_state(work, [](Interface& ui) { return screen_as<app::LogsScreen>(ui).editor().text(); });
+    expect_both_keep_their_state(work, [](Interface& ui) { return screen_as<app::SetupScreen>(ui).editor().text(); });
 }
 
 // The progress file has the moves, but not the hint that is shown. So the hint proves that the screen itself was kept.
@@ -179,8 +179,8 @@ TEST(GoingBack, loses_no_typed_logs_no_unsaved_draft_and_no_hand_ins) {
     ui.apply(app::OpenPastedText{"1 7"});
     ui.apply(app::OpenPastedText{"1 - 7"}); // not a valid log
     ui.choose({"back", "exam.title"});
-    EXPECT_EQ(screen_as<app::LogsScreen>(ui).editor().text(), "1 - 7");
-    EXPECT_EQ(practice::write_logs(screen_as<app::LogsScreen>(ui).editor().logs()), "1 7") << "the last valid text";
+    EXPECT_EQ(screen_as<app::SetupScreen>(ui).editor().text(), "1 - 7");
+    EXPECT_EQ(practice::write_logs(screen_as<app::SetupScreen>(ui).editor().logs()), "1 7") << "the last valid text";
 
     ui.choose({"place_teach", "teacher.assignment", "add_safe", "back"});
     mark_stored_class(ui, "assignment-id");

@@ -1,4 +1,4 @@
-#include "app/practice/logs_editor.h"
+#include "app/practice/setup_editor.h"
 
 #include <algorithm>
 #include <utility>
@@ -15,17 +15,17 @@ constexpr double kPauseSeconds = 0.6;
 
 } // namespace
 
-LogsEditor::LogsEditor() {
+SetupEditor::SetupEditor() {
     edit("1 1 2 2 4\n1 1 2 2\n1 1 2\n1 1 3\n1");
 }
 
-const practice::PlayedRun* LogsEditor::run(LogsRun which) const {
+const practice::PlayedRun* SetupEditor::run(LogsRun which) const {
     if (which == LogsRun::Repair) return repair_ ? &repair_->run : nullptr;
     const std::optional<practice::PlayedRun>& run = which == LogsRun::Loss ? loss_ : possibility_.run;
     return run ? &*run : nullptr;
 }
 
-void LogsEditor::edit(std::string text) {
+void SetupEditor::edit(std::string text) {
     text_ = std::move(text);
     auto parsed = practice::read_typed_logs(text_);
     const auto* problem = std::get_if<practice::LogsProblem>(&parsed);
@@ -36,12 +36,12 @@ void LogsEditor::edit(std::string text) {
     if (typed_.logs != before.logs || typed_.labels != before.labels || typed_.leader != before.leader) answer();
 }
 
-void LogsEditor::set_cluster_size(std::size_t nodes) {
+void SetupEditor::set_cluster_size(std::size_t nodes) {
     cluster_size_ = nodes;
     answer();
 }
 
-void LogsEditor::answer() {
+void SetupEditor::answer() {
     cluster_ = assumed_cluster(typed_, cluster_size_);
     search(kEffortPerKeystroke);
     const bool is_decided = possibility_.is_possible().has_value();
@@ -55,13 +55,13 @@ void LogsEditor::answer() {
     answer_about_selection();
 }
 
-void LogsEditor::search(std::size_t effort) {
+void SetupEditor::search(std::size_t effort) {
     possibility_ = practice::possibility_of(logs(), effort);
     caveats_ = practice::caveats_of(logs(), possibility_);
 }
 
 // Selects the unsafe entry with the most copies, and the nodes of the repair.
-void LogsEditor::select_defaults() {
+void SetupEditor::select_defaults() {
     const raft::Index safe_count = table_.safe ? table_.safe->size() : 0;
     const auto best = std::ranges::max_element(logs(), {}, [&](const practice::LogRow& row) {
         const auto shares_first_unsafe_entry = [&](const practice::LogRow& other) {
@@ -75,20 +75,20 @@ void LogsEditor::select_defaults() {
     repair_nodes_ = default_repair_nodes(cluster_, typed_.logs.size());
 }
 
-void LogsEditor::select(const TypedEntry& entry) {
+void SetupEditor::select(const TypedEntry& entry) {
     if (entry.node >= typed_.logs.size()) return;
     entry_ = {entry.node, std::min<raft::Index>(entry.index, logs()[entry.node].terms.size())};
     answer_about_selection();
 }
 
-void LogsEditor::select(const RepairNodes& nodes) {
+void SetupEditor::select(const RepairNodes& nodes) {
     if (std::max(nodes.leader, nodes.follower) >= logs().size()) return;
     // If the follower is chosen as the leader, the two swap their roles.
     repair_nodes_ = {nodes.leader, nodes.leader == nodes.follower ? repair_nodes_.leader : nodes.follower};
     answer_about_selection();
 }
 
-void LogsEditor::answer_about_selection() {
+void SetupEditor::answer_about_selection() {
     // The loss starts where the run that produces the logs ends. There, the nodes' current terms may be higher than
     // the terms of their entries.
     const practice::Logs& start = possibility_.run ? possibility_.run->logs : logs();
@@ -96,7 +96,7 @@ void LogsEditor::answer_about_selection() {
     repair_ = can_start_ ? practice::repair_of(logs(), repair_nodes_.leader, repair_nodes_.follower) : std::nullopt;
 }
 
-void LogsEditor::tick(double seconds) {
+void SetupEditor::tick(double seconds) {
     if (!seconds_until_search_) return;
     *seconds_until_search_ -= seconds;
     if (*seconds_until_search_ > 0) return;
@@ -105,7 +105,7 @@ void LogsEditor::tick(double seconds) {
     answer_about_selection();
 }
 
-std::string ending_of_run(const LogsEditor& editor, LogsRun which, const render::Catalog& catalog) {
+std::string ending_of_run(const SetupEditor& editor, LogsRun which, const render::Catalog& catalog) {
     if (which == LogsRun::Origin) return std::string(catalog.get("exam.end_origin"));
     if (which == LogsRun::Repair) {
         const RepairNodes& nodes = editor.repair_nodes();

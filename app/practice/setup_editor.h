@@ -19,9 +19,9 @@ struct TypedEntry {
 // The runs that answer the questions: how the logs came about, how an entry is lost, and how a log is repaired.
 enum class LogsRun : std::uint8_t { Origin, Loss, Repair };
 
-class LogsEditor {
+class SetupEditor {
   public:
-    LogsEditor();
+    SetupEditor();
 
     const std::string& text() const { return text_; }
     // While the text is invalid, the other functions describe the last valid text.
@@ -77,6 +77,6 @@ class LogsEditor {
 };
 
 // Returns the answer with which the run ends. Requires that the editor has that run.
-std::string ending_of_run(const LogsEditor& editor, LogsRun which, const render::Catalog& catalog);
+std::string ending_of_run(const SetupEditor& editor, LogsRun which, const render::Catalog& catalog);
 
 } // namespace app

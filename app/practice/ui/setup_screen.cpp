@@ -1,4 +1,4 @@
-#include "app/practice/ui/logs_screen.h"
+#include "app/practice/ui/setup_screen.h"
 
 #include <imgui.h>
 #include <imgui_stdlib.h>
@@ -40,12 +40,12 @@ std::string_view logs_run_title_key(LogsRun run) {
 
 // --- Editing ---
 
-void change_logs(const PageContext& context, const LogsEditor& editor, const Logs& logs, const TypedEntry& selected) {
+void change_logs(const PageContext& context, const SetupEditor& editor, const Logs& logs, const TypedEntry& selected) {
     context.actions.emplace_back(EditLogs{{}, practice::write_labelled_logs(logs, editor.labels())});
     context.actions.emplace_back(SelectLogEntry{{}, selected});
 }
 
-void text_box(const PageContext& context, const LogsEditor& editor) {
+void text_box(const PageContext& context, const SetupEditor& editor) {
     const Style& style = context.style;
     std::string text = editor.text();
     ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, 1);
@@ -58,7 +58,7 @@ void text_box(const PageContext& context, const LogsEditor& editor) {
     ImGui::PopStyleVar(2);
 }
 
-void edit_buttons(const PageContext& context, const LogsEditor& editor) {
+void edit_buttons(const PageContext& context, const SetupEditor& editor) {
     const Style& style = context.style;
     const auto button = [&](std::string_view key, bool is_enabled) {
         ImGui::BeginDisabled(!is_enabled);
@@ -93,7 +93,7 @@ void edit_buttons(const PageContext& context, const LogsEditor& editor) {
     }
 }
 
-void draw_table(const PageContext& context, const LogsEditor& editor, bool hides_answers, float height) {
+void draw_table(const PageContext& context, const SetupEditor& editor, bool hides_answers, float height) {
     render::TermTable table = hides_answers || editor.problem() ? table_of(editor.logs()) : editor.table();
     table.growable_to = practice::kMaxEntries;
     render::View view = plain_view(context.style);
@@ -114,7 +114,7 @@ void draw_table(const PageContext& context, const LogsEditor& editor, bool hides
     change_logs(context, editor, logs, {cell.node, cell.index});
 }
 
-void draw_editor(const PageContext& context, const LogsEditor& editor) {
+void draw_editor(const PageContext& context, const SetupEditor& editor) {
     const Style& style = context.style;
     if (!is_stacked(style)) edit_buttons(context, editor);
     prose(style, style.text("exam.about"), style.theme.muted_text, kSmall);
@@ -130,13 +130,13 @@ void draw_logs_verdict(const PageContext& context, std::string_view verdict, ren
     prose(context.style, reason, context.style.theme.text, kSmall);
 }
 
-void watch_button(const PageContext& context, const LogsEditor& editor, LogsRun run, std::string_view key) {
+void watch_button(const PageContext& context, const SetupEditor& editor, LogsRun run, std::string_view key) {
     const practice::PlayedRun* played = editor.run(run);
     if (played != nullptr && !played->scenario.inputs.empty())
         action_button(context, {.key = key, .begins_row = true}, WatchLogsRun{{}, run});
 }
 
-void draw_possibility(const PageContext& context, const LogsEditor& editor) {
+void draw_possibility(const PageContext& context, const SetupEditor& editor) {
     const Style& style = context.style;
     const practice::Possibility& possibility = editor.possibility();
     section_heading(style, style.text("quiz.kind_possible"));
@@ -149,7 +149,7 @@ void draw_possibility(const PageContext& context, const LogsEditor& editor) {
     watch_button(context, editor, LogsRun::Origin, "exam.play_origin");
 }
 
-void draw_loss(const PageContext& context, const LogsEditor& editor) {
+void draw_loss(const PageContext& context, const SetupEditor& editor) {
     const Style& style = context.style;
     const raft::NodeId node = editor.entry().node;
     const raft::Index index = editor.entry().index;
@@ -177,7 +177,7 @@ void draw_loss(const PageContext& context, const LogsEditor& editor) {
 
 // Draws the label and a button for each offered node. Returns the node that the user has chosen, or else the current
 // one.
-raft::NodeId node_choice_buttons(const PageContext& context, const LogsEditor& editor, std::string_view key,
+raft::NodeId node_choice_buttons(const PageContext& context, const SetupEditor& editor, std::string_view key,
                                  raft::NodeSet offered, raft::NodeId current) {
     const Style& style = context.style;
     ImGui::AlignTextToFramePadding();
@@ -193,7 +193,7 @@ raft::NodeId node_choice_buttons(const PageContext& context, const LogsEditor& e
     return chosen;
 }
 
-void choose_repair_nodes(const PageContext& context, const LogsEditor& editor) {
+void choose_repair_nodes(const PageContext& context, const SetupEditor& editor) {
     const RepairNodes& current = editor.repair_nodes();
     raft::NodeSet electable;
     raft::NodeSet followers;
@@ -207,7 +207,7 @@ void choose_repair_nodes(const PageContext& context, const LogsEditor& editor) {
         context.actions.emplace_back(SelectRepair{{}, {leader, follower}});
 }
 
-void draw_repair(const PageContext& context, const LogsEditor& editor) {
+void draw_repair(const PageContext& context, const SetupEditor& editor) {
     const Style& style = context.style;
     if (editor.logs().size() < 2) return;
     section_heading(style, style.text("quiz.kind_repair"));
@@ -219,7 +219,7 @@ void draw_repair(const PageContext& context, const LogsEditor& editor) {
     watch_button(context, editor, LogsRun::Repair, "exam.play_repair");
 }
 
-void choose_cluster_size(const PageContext& context, const LogsEditor& editor) {
+void choose_cluster_size(const PageContext& context, const SetupEditor& editor) {
     const Style& style = context.style;
     ImGui::AlignTextToFramePadding();
     text_colored(style.text("exam.cluster_size"), style.theme.muted_text);
@@ -231,7 +231,7 @@ void choose_cluster_size(const PageContext& context, const LogsEditor& editor) {
     }
 }
 
-void draw_answers(const PageContext& context, const LogsEditor& editor, bool hides_answers) {
+void draw_answers(const PageContext& context, const SetupEditor& editor, bool hides_answers) {
     const Style& style = context.style;
     if (editor.problem()) {
         prose(style, logs_problem_text(*editor.problem(), style.catalog), style.theme.trouble_text);
@@ -256,11 +256,11 @@ void draw_answers(const PageContext& context, const LogsEditor& editor, bool hid
 
 } // namespace
 
-LogsScreen::LogsScreen(const Workspace& workspace) : PageScreen(workspace) {
-    if (const auto& last = practice_state(workspace).last_typed_logs) editor_ = *last;
+SetupScreen::SetupScreen(const Workspace& workspace) : PageScreen(workspace) {
+    if (const auto& last = practice_state(workspace).last_setup) editor_ = *last;
 }
 
-std::string LogsScreen::spoken_text() const {
+std::string SetupScreen::spoken_text() const {
     const render::Catalog& catalog = workspace().language().catalog;
     if (editor_.problem()) return logs_problem_text(*editor_.problem(), catalog);
     if (is_leader_and_follower(editor_.typed()) && editor_.repair()) {
@@ -270,21 +270,21 @@ std::string LogsScreen::spoken_text() const {
     return lesson::strip_markup(possibility_reason(editor_.possibility(), editor_.caveats(), editor_.logs(), catalog));
 }
 
-lesson::CompiledLesson LogsScreen::lesson_of_run(LogsRun run) const {
+lesson::CompiledLesson SetupScreen::lesson_of_run(LogsRun run) const {
     const Languages& languages = workspace().languages;
     const lesson::Texts ending = in_all_languages(
         languages, [&](const render::Catalog& catalog) { return ending_of_run(editor_, run, catalog); });
     return played_run_lesson(*editor_.run(run), logs_run_title_key(run), ending, languages);
 }
 
-file::Scenario LogsScreen::cluster_with_logs() const {
+file::Scenario SetupScreen::cluster_with_logs() const {
     return {.name = title(), .config = practice::cluster_with(editor_.logs())};
 }
 
-bool LogsScreen::handle(const Action& action, Actions& consequences) {
+bool SetupScreen::handle(const Action& action, Actions& consequences) {
     if (const auto* edit = action.get_if<EditLogs>()) {
         editor_.edit(edit->text);
-        practice_state(workspace()).last_typed_logs = editor_;
+        practice_state(workspace()).last_setup = editor_;
     } else if (const auto* pasted = action.get_if<OpenPastedText>()) {
         consequences.emplace_back(EditLogs{{}, pasted->text});
     } else if (const auto* select = action.get_if<SelectLogEntry>()) {
@@ -293,7 +293,7 @@ bool LogsScreen::handle(const Action& action, Actions& consequences) {
         editor_.select(repair->nodes);
     } else if (const auto* size = action.get_if<SetAssumedClusterSize>()) {
         editor_.set_cluster_size(size->nodes);
-        practice_state(workspace()).last_typed_logs = editor_;
+        practice_state(workspace()).last_setup = editor_;
     } else if (const auto* watch = action.get_if<WatchLogsRun>()) {
         if (editor_.run(watch->run) != nullptr) consequences.emplace_back(WatchLesson{lesson_of_run(watch->run)});
     } else if (action.is<StartClusterFromLogs>()) {
@@ -304,7 +304,7 @@ bool LogsScreen::handle(const Action& action, Actions& consequences) {
     return true;
 }
 
-void LogsScreen::draw_page(const PageContext& context) {
+void SetupScreen::draw_page(const PageContext& context) {
     const Style& style = context.style;
     const bool stacks = is_stacked(style);
     const auto picture = [&] {

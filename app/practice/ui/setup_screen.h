@@ -2,11 +2,11 @@
 #pragma once
 
 #include "app/framework/ui/page_screen.h"
-#include "app/practice/logs_editor.h"
+#include "app/practice/setup_editor.h"
 
 namespace app {
 
-struct OpenTypedLogs : ScreenAction {}; // Opens a new LogsScreen.
+struct OpenSetup : ScreenAction {}; // Opens a new SetupScreen.
 struct EditLogs : ScreenAction {
     std::string text;
 };
@@ -14,9 +14,9 @@ struct WatchLogsRun : ScreenAction {
     LogsRun run{};
 };
 
-class LogsScreen final : public PageScreen {
+class SetupScreen final : public PageScreen {
   public:
-    explicit LogsScreen(const Workspace& workspace);
+    explicit SetupScreen(const Workspace& workspace);
 
     std::string place() const override { return "practice"; }
     std::string title() const override { return catalog_text("exam.title"); }
@@ -24,7 +24,7 @@ class LogsScreen final : public PageScreen {
     void tick(const Style& /*style*/, double seconds) override { editor_.tick(seconds); }
     double seconds_until_change() const override { return editor_.is_pending() ? 0 : Screen::seconds_until_change(); }
 
-    const LogsEditor& editor() const { return editor_; }
+    const SetupEditor& editor() const { return editor_; }
 
   private:
     void draw_page(const PageContext& context) override;
@@ -32,7 +32,7 @@ class LogsScreen final : public PageScreen {
     lesson::CompiledLesson lesson_of_run(LogsRun run) const;
     file::Scenario cluster_with_logs() const;
 
-    LogsEditor editor_;
+    SetupEditor editor_;
     bool hides_answers_ = false;
 };
 
