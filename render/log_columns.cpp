@@ -285,13 +285,7 @@ void draw_cell(const LogCanvas& canvas, LogCell cell, const LogColumn& column, R
                   canvas.text_size);
     }
     if (!column.shows_command) cell.entry.command.clear();
-    if (!cell.is_placeholder) {
-        draw_entry(canvas.scene, theme, cell.entry, box, canvas.text_size);
-        return;
-    }
-    canvas.scene.shapes.emplace_back(Box{box, canvas.gap(), theme.sunken, {}});
-    write_centered(canvas.scene, box.center(), "+",
-                   {1.2F * canvas.text_size, Weight::SemiBold, Align::Center, theme.muted_text});
+    draw_entry(canvas.scene, theme, cell.entry, box, canvas.text_size);
 }
 
 // The outline keeps clear of the entry's own border, which says whether it is committed.

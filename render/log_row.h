@@ -21,8 +21,7 @@ struct LogCell {
     CommandNeed need = CommandNeed::Optional;
     bool is_dimmed = false;
     bool has_halo = false;
-    bool is_placeholder = false; // a "+" for a new entry
-    Color underline = kNone;     // a table draws a bar of this colour below the cell
+    Color underline = kNone; // a table draws a bar of this colour below the cell
 };
 
 struct LogNote {

@@ -466,10 +466,6 @@ void draw_log_marker(Scene& scene, const Theme& theme, LogMarker marker, Point c
             scene.shapes.emplace_back(
                 Circle{.center = center, .radius = em * 0.36F, .fill = theme.leader, .stroke = {}});
             break;
-        case LogMarker::NewEntry:
-            scene.shapes.emplace_back(Box{rect_around(center, 1.2F * em, 1.2F * em), 0.2F * em, theme.sunken, {}});
-            write_centered(scene, center, "+", {em, Weight::SemiBold, Align::Center, theme.muted_text});
-            break;
         case LogMarker::Next:
             scene.shapes.emplace_back(Polygon{.points = {{center.x, center.y - half},
                                                          {center.x + 1.2F * half, center.y + half},

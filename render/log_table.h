@@ -67,7 +67,6 @@ enum class LogMarker {
     Conflict,  // the entry differs from the authoritative log and will be replaced
     Match,     // match_index: the last entry that the follower is known to have
     Next,      // next_index: the next entry that the leader sends to the follower
-    NewEntry,  // only in a legend: the pale cell that appends an entry
 };
 void draw_log_marker(Scene& scene, const Theme& theme, LogMarker marker, Point center, float em);
 

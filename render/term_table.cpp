@@ -20,7 +20,6 @@ RowSafety safety_of(const TermTable& table, const TermTable::Row& row) {
 }
 
 LogCell term_cell(const TermTable::Row& row, RowSafety safety, const Theme& theme, raft::Index index) {
-    if (index > row.terms.size()) return {.entry = {}, .is_placeholder = true};
     LogCell cell{.entry = {row.terms[static_cast<std::size_t>(index - 1)]}};
     cell.has_halo = std::ranges::count(row.highlighted, index) > 0;
     cell.entry.is_configuration = index == row.configuration_index;
@@ -61,8 +60,7 @@ std::vector<std::string> field_headers(const TermTable& table, const Catalog& ca
 
 LogRow to_log_row(const TermTable& table, const TermTable::Row& row, const View& view) {
     const Theme& theme = *view.theme;
-    const bool has_placeholder = row.terms.size() < table.growable_to;
-    LogRow log_row{.node = {row.node}, .last = row.terms.size() + (has_placeholder ? 1 : 0)};
+    LogRow log_row{.node = {row.node}, .last = row.terms.size()};
     log_row.message = row.message;
     log_row.outline = {row.compared, theme.accent};
     if (row.is_leader) log_row.node.role = DisplayedRole::Leader;
@@ -80,7 +78,6 @@ std::vector<LegendItem> term_table_legend(const TermTable& table, const Catalog&
     const auto has_conflict = [&](const TermTable::Row& row) { return safety_of(table, row).rest_conflicts; };
     if (std::ranges::any_of(table.rows, has_conflict))
         legend.push_back({LogMarker::Conflict, std::string(catalog.get("exam.will_be_lost"))});
-    if (table.growable_to > 0) legend.push_back({LogMarker::NewEntry, std::string(catalog.get("exam.add_entry"))});
     return legend;
 }
 
@@ -92,7 +89,7 @@ Scene term_table_scene(const TermTable& table, const View& view, Point space) {
     constexpr float kLegendItemWidth = 7;
     constexpr float kMinTermRowHeight = 1.61F;
     const float em = view.font_size;
-    const float footer = table.safe || table.growable_to > 0 ? kFooterHeight * em : 0;
+    const float footer = table.safe ? kFooterHeight * em : 0;
     float min_height = em;
     for (const TermTable::Row& row : table.rows)
         min_height += (kMinTermRowHeight + (row.message ? kMessageLabelHeight : 0)) * em;

@@ -28,11 +28,10 @@ struct TermTable {
 
     std::vector<Row> rows;
     std::optional<std::vector<raft::Term>> safe = {}; // the entries that cannot be lost
-    raft::Index growable_to = 0;                      // a shorter log ends with a cell for a new entry
 };
 
 // The scene begins at the origin and is at most as large as `space`, unless the cells would become too small to read.
-// Every cell is an EntryTarget, including the one for a new entry. Only the view's theme, catalog, font size and
+// Every cell is an EntryTarget. Only the view's theme, catalog, font size and
 // selection matter.
 Scene term_table_scene(const TermTable& table, const View& view, Point space);
 

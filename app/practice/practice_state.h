@@ -19,7 +19,7 @@ struct PracticeState {
 
     PracticeProgress progress;
     std::shared_ptr<AssignmentWork> challenges; // the shipped ones
-    // A new screen of typed logs begins with these, so that Back does not lose them.
+    // A new set-up screen begins with this, so that Back does not lose it.
     std::optional<SetupEditor> last_setup;
 };
 

@@ -91,6 +91,18 @@ std::string leadership_sentence(const practice::Leadership& leadership, const Ca
     return text;
 }
 
+std::string old_leader_text(const practice::Logs& logs, const practice::Caveats& caveats, const Catalog& catalog) {
+    return catalog.fill("exam.old_leader", {{"node", node_name(*caveats.old_leader, catalog)},
+                                            {"term", to_string(*logs[*caveats.old_leader].current_term)}});
+}
+
+std::string about_entry(std::string_view key, const practice::Logs& logs, raft::NodeId node, raft::Index index,
+                        const Catalog& catalog) {
+    return catalog.fill(key, {{"node", node_name(node, catalog)},
+                              {"index", to_string(index)},
+                              {"term", to_string(logs[node].terms[static_cast<std::size_t>(index - 1)])}});
+}
+
 } // namespace
 
 std::string logs_problem_text(const practice::LogsProblem& problem, const Catalog& catalog) {
@@ -219,19 +231,8 @@ std::string assumptions_text(const practice::Logs& logs, std::size_t typed_count
     return text;
 }
 
-std::string old_leader_text(const practice::Logs& logs, const practice::Caveats& caveats, const Catalog& catalog) {
-    if (!caveats.old_leader) return {};
-    return catalog.fill("exam.old_leader", {{"node", node_name(*caveats.old_leader, catalog)},
-                                            {"term", to_string(*logs[*caveats.old_leader].current_term)}});
-}
-
-std::string safe_text(const practice::Logs& logs, const practice::Caveats& caveats, const Catalog& catalog) {
-    const practice::Terms safe = practice::safe_entries(logs);
-    const auto fill = [&](std::string_view key, raft::NodeId node, raft::Index index) {
-        return catalog.fill(key, {{"node", node_name(node, catalog)},
-                                  {"index", to_string(index)},
-                                  {"term", to_string(logs[node].terms[static_cast<std::size_t>(index - 1)])}});
-    };
+std::string safe_entries_text(const practice::Logs& logs, const practice::Terms& safe, const practice::Caveats& caveats,
+                              const Catalog& catalog) {
     std::string text(catalog.get("exam.none_safe"));
     if (!safe.empty()) {
         const std::string count = to_string(safe.size());
@@ -241,15 +242,23 @@ std::string safe_text(const practice::Logs& logs, const practice::Caveats& cavea
     for (raft::NodeId node = 0; node < logs.size(); ++node) {
         const raft::Index common = practice::common_prefix_length(logs[node].terms, safe);
         if (common < std::min(safe.size(), logs[node].terms.size()))
-            append_sentence(text, fill("exam.doomed", node, common + 1), catalog);
+            append_sentence(text, about_entry("exam.doomed", logs, node, common + 1, catalog), catalog);
     }
+    return text;
+}
+
+std::string safe_text(const practice::Logs& logs, const practice::Caveats& caveats, const Catalog& catalog) {
+    const practice::Terms safe = practice::safe_entries(logs);
+    std::string text = safe_entries_text(logs, safe, caveats, catalog);
     const std::optional<raft::NodeId> holder = practice::holder_of_next_entry(logs, safe);
     if (!holder) return text;
     const raft::NodeId node = *holder;
     const auto loss = practice::run_that_loses(logs, node, safe.size() + 1);
     // Without a run that loses the first entry, the text must not claim that no entry is safe.
     if (!loss && safe.empty()) text.clear();
-    append_sentence(text, fill(loss ? "exam.can_lose" : "exam.loss_undecided", node, safe.size() + 1), catalog);
+    append_sentence(text,
+                    about_entry(loss ? "exam.can_lose" : "exam.loss_undecided", logs, node, safe.size() + 1, catalog),
+                    catalog);
     if (loss) append_sentence(text, loss_text(*loss, catalog), catalog);
     return text;
 }

@@ -33,9 +33,9 @@ std::string repair_ending(raft::NodeId leader, raft::NodeId follower, raft::Inde
 std::string electable_text(const practice::Logs& logs, const render::Catalog& catalog);
 // Which entries are safe, which will be lost, and how the next one can be. It runs the engine.
 std::string safe_text(const practice::Logs& logs, const practice::Caveats& caveats, const render::Catalog& catalog);
-// Returns an empty text if the caveats name no old leader.
-std::string old_leader_text(const practice::Logs& logs, const practice::Caveats& caveats,
-                            const render::Catalog& catalog);
+// Only the first two of these. `safe` is the result of practice::safe_entries.
+std::string safe_entries_text(const practice::Logs& logs, const practice::Terms& safe, const practice::Caveats& caveats,
+                              const render::Catalog& catalog);
 // "Yes" for an entry that can be lost, with its copies if a majority stores it.
 std::string loss_verdict(const practice::Logs& logs, raft::NodeId node, raft::Index index,
                          const render::Catalog& catalog);

@@ -3,20 +3,52 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/framework/text/languages.h"
 #include "app/practice/practice_text.h"
-#include "app/practice/quiz_table.h"
+#include "raft/core/join.h"
 
 namespace app {
 namespace {
 
 // Each keystroke gets a search of a few milliseconds. The full one waits until the user pauses.
 constexpr std::size_t kEffortPerKeystroke = practice::kFullEffort / 30;
+constexpr raft::Index kMaxQuickEntries = 100; // a run that writes more assumed entries takes too long for that
 constexpr double kPauseSeconds = 0.6;
+
+sim::World preview_of(file::Scenario scenario) {
+    for (raft::Disk& disk : scenario.config.disks)
+        disk = {.current_term = disk.current_term};
+    sim::World world = sim::make_world(scenario.config);
+    for (const sim::TimedInput& timed : scenario.inputs)
+        sim::apply(world, timed.input);
+    return world;
+}
 
 } // namespace
 
-SetupEditor::SetupEditor() {
-    edit("1 1 2 2 4\n1 1 2 2\n1 1 2\n1 1 3\n1");
+SetupEditor::SetupEditor(SetupForm form) : form_(std::move(form)) {
+    read_form();
+}
+
+std::string SetupEditor::reading_notes(const render::Catalog& catalog) const {
+    std::string notes = app::reading_notes(typed_, catalog);
+    std::vector<std::string> renamed;
+    for (std::size_t node = 0; node < typed_.labels.size(); ++node) {
+        const std::string& name = form_.nodes[node].name;
+        if (name != typed_.labels[node]) renamed.push_back(name + " = “" + typed_.labels[node] + "”");
+    }
+    if (!renamed.empty())
+        append_sentence(notes,
+                        catalog.fill("situation.renamed", {{"names", raft::join(renamed, catalog.get("exam.comma"))}}),
+                        catalog);
+    if (is_leader_and_follower(typed_)) append_sentence(notes, catalog.get("situation.third_node"), catalog);
+    return notes;
+}
+
+EntryFate SetupEditor::fate_of(const TypedEntry& entry) const {
+    const raft::Index common = practice::common_prefix_length(logs()[entry.node].terms, *safe_entries_);
+    if (entry.index <= common) return EntryFate::Safe;
+    return common < safe_entries_->size() ? EntryFate::Doomed : EntryFate::Open;
 }
 
 const practice::PlayedRun* SetupEditor::run(LogsRun which) const {
@@ -25,44 +57,61 @@ const practice::PlayedRun* SetupEditor::run(LogsRun which) const {
     return run ? &*run : nullptr;
 }
 
-void SetupEditor::edit(std::string text) {
-    text_ = std::move(text);
-    auto parsed = practice::read_typed_logs(text_);
-    const auto* problem = std::get_if<practice::LogsProblem>(&parsed);
-    problem_ = problem == nullptr ? std::nullopt : std::optional(*problem);
-    if (problem_) return;
-    const practice::TypedLogs before = std::exchange(typed_, std::get<practice::TypedLogs>(std::move(parsed)));
-    if (!is_leader_and_follower(typed_)) cluster_size_.reset();
-    if (typed_.logs != before.logs || typed_.labels != before.labels || typed_.leader != before.leader) answer();
+void SetupEditor::edit(SetupForm form) {
+    if (form.nodes != form_.nodes || form.node_count != form_.node_count ||
+        form.assumed_entries != form_.assumed_entries) {
+        text_.clear();
+        text_problem_.reset();
+        typed_ = {.assumed_entries = form.assumed_entries};
+    }
+    form_ = std::move(form);
+    read_form();
 }
 
-void SetupEditor::set_cluster_size(std::size_t nodes) {
-    cluster_size_ = nodes;
-    answer();
+void SetupEditor::edit(std::string text) {
+    text_ = std::move(text);
+    text_problem_.reset();
+    auto parsed = practice::read_typed_logs(text_);
+    if (const auto* problem = std::get_if<practice::LogsProblem>(&parsed)) {
+        if (problem->kind != practice::LogsProblem::Kind::NoLog) text_problem_ = *problem;
+        return;
+    }
+    typed_ = std::get<practice::TypedLogs>(std::move(parsed));
+    form_.fill_from(typed_);
+    form_.node_count = assumed_cluster(typed_, std::nullopt).logs.size();
+    read_form();
+}
+
+void SetupEditor::read_form() {
+    auto read = read_setup_form(form_);
+    const auto* problem = std::get_if<SetupProblem>(&read);
+    problem_ = problem == nullptr ? std::nullopt : std::optional(*problem);
+    if (problem_) return;
+    const practice::TypedLogs before = std::exchange(setup_, std::get<Setup>(std::move(read))).cluster;
+    setup_.cluster.leader = typed_.leader;
+    preview_ = preview_of(setup_.scenario);
+    const bool has_new_leader = typed_.leader && typed_.leader != before.leader;
+    if (logs() != before.logs || setup_.cluster.commands != before.commands || has_new_leader) answer();
+    vote_problem_ = safe_entries_ ? sim::find_problem(setup_.scenario.config) : std::nullopt;
 }
 
 void SetupEditor::answer() {
-    cluster_ = assumed_cluster(typed_, cluster_size_);
-    search(kEffortPerKeystroke);
+    search(form_.assumed_entries > kMaxQuickEntries ? 0 : kEffortPerKeystroke);
     const bool is_decided = possibility_.is_possible().has_value();
     seconds_until_search_ = is_decided ? std::nullopt : std::optional(kPauseSeconds);
-    can_start_ = can_start_with(cluster_);
-    table_ = table_of(logs());
-    table_.growable_to = practice::kMaxEntries;
-    add_voters(table_, logs());
-    if (can_start_) table_.safe = practice::safe_entries(logs());
+    safe_entries_ = can_start_with(setup_.cluster) ? std::optional(practice::safe_entries(logs())) : std::nullopt;
     select_defaults();
     answer_about_selection();
 }
 
 void SetupEditor::search(std::size_t effort) {
-    possibility_ = practice::possibility_of(logs(), effort);
+    possibility_ = possibility_with_commands(setup_.cluster, effort);
     caveats_ = practice::caveats_of(logs(), possibility_);
 }
 
 // Selects the unsafe entry with the most copies, and the nodes of the repair.
 void SetupEditor::select_defaults() {
-    const raft::Index safe_count = table_.safe ? table_.safe->size() : 0;
+    const raft::Index safe_count = safe_entries_ ? safe_entries_->size() : 0;
     const auto best = std::ranges::max_element(logs(), {}, [&](const practice::LogRow& row) {
         const auto shares_first_unsafe_entry = [&](const practice::LogRow& other) {
             return practice::common_prefix_length(row.terms, other.terms) > safe_count;
@@ -72,11 +121,11 @@ void SetupEditor::select_defaults() {
     });
     entry_.node = static_cast<raft::NodeId>(best - logs().begin());
     entry_.index = std::min<raft::Index>(safe_count + 1, logs()[entry_.node].terms.size());
-    repair_nodes_ = default_repair_nodes(cluster_, typed_.logs.size());
+    repair_nodes_ = default_repair_nodes(setup_.cluster, logs().size());
 }
 
 void SetupEditor::select(const TypedEntry& entry) {
-    if (entry.node >= typed_.logs.size()) return;
+    if (entry.node >= logs().size()) return;
     entry_ = {entry.node, std::min<raft::Index>(entry.index, logs()[entry.node].terms.size())};
     answer_about_selection();
 }
@@ -85,6 +134,8 @@ void SetupEditor::select(const RepairNodes& nodes) {
     if (std::max(nodes.leader, nodes.follower) >= logs().size()) return;
     // If the follower is chosen as the leader, the two swap their roles.
     repair_nodes_ = {nodes.leader, nodes.leader == nodes.follower ? repair_nodes_.leader : nodes.follower};
+    if (!practice::can_reach(logs(), repair_nodes_.leader, repair_nodes_.follower))
+        repair_nodes_ = default_repair_nodes({.logs = logs(), .leader = nodes.leader}, logs().size());
     answer_about_selection();
 }
 
@@ -92,8 +143,11 @@ void SetupEditor::answer_about_selection() {
     // The loss starts where the run that produces the logs ends. There, the nodes' current terms may be higher than
     // the terms of their entries.
     const practice::Logs& start = possibility_.run ? possibility_.run->logs : logs();
-    loss_ = can_start_ && entry_.index > 0 ? practice::run_that_loses(start, entry_.node, entry_.index) : std::nullopt;
-    repair_ = can_start_ ? practice::repair_of(logs(), repair_nodes_.leader, repair_nodes_.follower) : std::nullopt;
+    loss_ =
+        safe_entries_ && entry_.index > 0 ? practice::run_that_loses(start, entry_.node, entry_.index) : std::nullopt;
+    repair_ = safe_entries_ ? practice::repair_of(logs(), repair_nodes_.leader, repair_nodes_.follower,
+                                                  form_.base.config.timing.back_up)
+                            : std::nullopt;
 }
 
 void SetupEditor::tick(double seconds) {

@@ -1,19 +1,28 @@
-// Logs that the user types, and the answers to the questions that exams ask about them.
+// The situation that the user sets up, and the answers to the questions that exams ask about its logs.
 #pragma once
 
 #include <optional>
 #include <string>
 
 #include "app/practice/assumed_cluster.h"
-#include "raft/practice/possibility.h"
+#include "app/practice/setup_form.h"
+#include "raft/sim/disk_check.h"
+#include "raft/sim/world.h"
 #include "render/catalog.h"
-#include "render/term_table.h"
 
 namespace app {
 
 struct TypedEntry {
     raft::NodeId node = 0;
     raft::Index index = 0;
+
+    friend bool operator==(const TypedEntry&, const TypedEntry&) = default;
+};
+
+enum class EntryFate : std::uint8_t {
+    Safe,
+    Open,
+    Doomed, // it or an earlier entry conflicts with a safe one
 };
 
 // The runs that answer the questions: how the logs came about, how an entry is lost, and how a log is repaired.
@@ -21,23 +30,33 @@ enum class LogsRun : std::uint8_t { Origin, Loss, Repair };
 
 class SetupEditor {
   public:
-    SetupEditor();
+    explicit SetupEditor(SetupForm form = SetupForm());
 
+    const SetupForm& form() const { return form_; }
+    const std::optional<SetupProblem>& problem() const { return problem_; }
+    // The text from which the nodes were filled in. It is empty once the user has changed them.
     const std::string& text() const { return text_; }
-    // While the text is invalid, the other functions describe the last valid text.
-    const std::optional<practice::LogsProblem>& problem() const { return problem_; }
-    const practice::TypedLogs& typed() const { return typed_; }
-    // These two include the nodes that are only assumed.
-    const practice::Logs& logs() const { return cluster_.logs; }
-    const practice::Labels& labels() const { return cluster_.labels; }
-    const render::TermTable& table() const { return table_; } // with the answers
+    const std::optional<practice::LogsProblem>& text_problem() const { return text_problem_; }
+    // Says how the text was read, and what was assumed. It is empty if there is nothing to say.
+    std::string reading_notes(const render::Catalog& catalog) const;
+    // While this is false, the functions below describe the last situation that could be read.
+    bool is_readable() const { return !problem_ && !text_problem_; }
+
+    const Setup& setup() const { return setup_; }
+    const practice::Logs& logs() const { return setup_.cluster.logs; }
+    // The world at the start of the run, but without logs and votes, which may be impossible.
+    const sim::World& preview() const { return preview_; }
+    const std::optional<sim::DiskProblem>& vote_problem() const { return vote_problem_; }
+    bool can_start() const { return is_readable() && safe_entries_ && !vote_problem_; }
 
     const practice::Possibility& possibility() const { return possibility_; }
     const practice::Caveats& caveats() const { return caveats_; }
     // True while a longer search is still to come.
     bool is_pending() const { return seconds_until_search_.has_value(); }
-    // Returns whether a cluster can start with these logs. If not, there is neither a loss nor a repair.
-    bool can_start() const { return can_start_; }
+    // Returns nullopt if no cluster can start with these logs. Then there is neither a loss nor a repair.
+    const std::optional<practice::Terms>& safe_entries() const { return safe_entries_; }
+    // Requires safe_entries().
+    EntryFate fate_of(const TypedEntry& entry) const;
 
     // The selected entry. Its index is 0 if all logs are empty.
     const TypedEntry& entry() const { return entry_; }
@@ -47,29 +66,32 @@ class SetupEditor {
     // Returns nullptr if there is no such run.
     const practice::PlayedRun* run(LogsRun which) const;
 
+    void edit(SetupForm form);
+    // An empty text changes no node.
     void edit(std::string text);
-    // Sets the size of the cluster that two logs are part of, from 2 to raft::kMaxNodes.
-    void set_cluster_size(std::size_t nodes);
     void select(const TypedEntry& entry);
     void select(const RepairNodes& nodes);
     void tick(double seconds);
 
   private:
+    void read_form();
     void answer();
     void search(std::size_t effort);
     void select_defaults();
     void answer_about_selection();
 
+    SetupForm form_;
+    std::optional<SetupProblem> problem_;
     std::string text_;
-    std::optional<practice::LogsProblem> problem_;
-    practice::TypedLogs typed_;
-    std::optional<std::size_t> cluster_size_; // the user's choice, which lasts while there are two logs
-    practice::TypedLogs cluster_;
-    render::TermTable table_;
+    std::optional<practice::LogsProblem> text_problem_;
+    practice::TypedLogs typed_; // from `text_`
+    Setup setup_;
+    sim::World preview_;
+    std::optional<sim::DiskProblem> vote_problem_;
     practice::Possibility possibility_;
     practice::Caveats caveats_;
     std::optional<double> seconds_until_search_;
-    bool can_start_ = false;
+    std::optional<practice::Terms> safe_entries_;
     TypedEntry entry_;
     std::optional<practice::PlayedRun> loss_;
     RepairNodes repair_nodes_;

@@ -15,6 +15,14 @@
 #include "render/view.h"
 
 namespace app {
+namespace {
+
+// Played this much faster, an election timeout takes as long on screen as in a cluster with the timing of the paper.
+double relative_timeout(const sim::World& world) {
+    return static_cast<double>(sim::election_timeouts(world).min) / static_cast<double>(sim::Timing{}.election.min);
+}
+
+} // namespace
 void Program::handle(const FileAction& action) {
     std::visit(raft::Overloaded{
                    [&](const OpenScenario& file) { open_dropped({file.path}); },
@@ -39,6 +47,7 @@ void Program::handle(const FileAction& action) {
                    [&](const OpenPausedRun& run) {
                        open_run(run.scenario, "");
                        session().set_playing(false);
+                       document().play_faster(std::max(1.0, relative_timeout(session().world())));
                    },
                    [&](CopyRun) { copy_run(); },
                    [&](PasteRun) { paste_run(); },
@@ -176,9 +185,7 @@ void Program::begin_run(const CreateCluster& cluster) {
     file::Scenario scenario{.name = catalog().fill("setup.name", {{"nodes", nodes}}), .config = cluster.config};
     if (cluster.loss_percent > 0) scenario.inputs.push_back({0, sim::Loss{cluster.loss_percent, {}, {}}});
     open_run(scenario, "");
-    // An election timeout takes as long on screen as in a cluster with the timing of the paper.
-    const sim::Time timeout = cluster.config.timing.election.min;
-    document().play_faster(static_cast<double>(timeout) / static_cast<double>(sim::Timing{}.election.min));
+    document().play_faster(relative_timeout(session().world()));
 }
 
 void Program::continue_last_run() {

@@ -110,9 +110,9 @@ def a_screen_reader_does_a_lesson_a_challenge_and_a_question(page):
 @test(link="#place=practice&lang=en")
 def a_screen_reader_fills_a_field_and_keeps_its_place_around_a_dialog(page):
     reader = Reader(page)
-    reader.press("Logs from a question")
-    reader.fill("Logs from a question", "1 7\n1 7\n1")
-    reader.find("image", "B 1 7")
+    reader.press("Set up a situation")
+    reader.fill("B log", "1 7")
+    reader.find("image", "term 7")
     reader.press("Keys and symbols")
     reader.find("dialog", "Help")
     assert reader.find("heading", "Help").get("focused")

@@ -80,7 +80,7 @@ void draw_panes(const Style& style, const std::string& id, const Panes& panes) {
     render::Rect picture = rest_of_window();
     render::Rect panel = picture;
     const bool stacks = is_stacked(style);
-    if (stacks) {
+    if (stacks || !panes.picture) {
         picture.height = std::round(panes.picture_height);
         panel = {0, picture.bottom(), panel.width, panel.height - picture.height};
     } else if (panes.left_panel_width > 0) {
@@ -90,7 +90,8 @@ void draw_panes(const Style& style, const std::string& id, const Panes& panes) {
     } else {
         const float min_panel_width = std::min(em * 27, picture.width / 2);
         const float max_panel_width = em * 30;
-        picture.width -= std::round(std::clamp(picture.width * 0.36F, min_panel_width, max_panel_width));
+        const float usual_width = std::clamp(picture.width * 0.36F, min_panel_width, max_panel_width);
+        picture.width -= std::round(panes.panel_share > 0 ? panes.panel_share * picture.width : usual_width);
         panel = {picture.width, panel.y, panel.width - picture.width, panel.height};
     }
     const bool is_compact = stacks || panel.height < em * 26;
@@ -98,8 +99,10 @@ void draw_panes(const Style& style, const std::string& id, const Panes& panes) {
     const float buttons_height = ImGui::GetFrameHeight() + 2 * std::round(padding.y);
     panel.height -= buttons_height;
     const ImVec2 picture_padding{panes.left_panel_width > 0 ? padding.x : padding.x / 2, padding.y / 2};
-    draw_pane("###picture", picture, picture_padding, style.theme.background, ImGuiWindowFlags_HorizontalScrollbar,
-              panes.picture);
+    if (panes.picture) {
+        draw_pane("###picture", picture, picture_padding, style.theme.background, ImGuiWindowFlags_HorizontalScrollbar,
+                  panes.picture);
+    }
     draw_pane("###panel_" + id, panel, padding, style.theme.surface, 0, panes.panel);
     draw_pane("###buttons", {panel.x, panel.bottom(), panel.width, buttons_height}, padding, style.theme.surface,
               ImGuiWindowFlags_NoScrollbar | ImGuiWindowFlags_NoScrollWithMouse, panes.buttons);

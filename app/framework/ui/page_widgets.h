@@ -19,11 +19,12 @@ bool is_stacked(const Style& style);
 void push_task_spacing(const Style& style);
 
 struct Panes {
-    std::function<void()> picture; // may scroll
+    std::function<void()> picture; // may scroll; if empty, the panel fills the window
     std::function<void()> panel;   // scrolls
     std::function<void()> buttons; // one row below the panel
     float picture_height = 0;      // in pixels, if stacked
     float left_panel_width = 0;    // in em; 0: the panel is on the right
+    float panel_share = 0;         // of the width, for a panel on the right; 0: a usual width for text
 };
 void draw_panes(const Style& style, const std::string& id, const Panes& panes);
 

@@ -1,14 +1,15 @@
-// What Practice offers to the program: challenges, random questions, typed logs and the practice exam.
+// What Practice offers to the program: challenges, random questions, the set-up screen and the practice exam.
 #include <algorithm>
 
 #include "app/framework/feature.h"
 #include "app/play/files/card_picture.h"
+#include "app/play/ui/dialogs/cluster_dialog.h"
 #include "app/practice/assignment_files.h"
 #include "app/practice/practice_text.h"
 #include "app/practice/ui/exam_screen.h"
-#include "app/practice/ui/setup_screen.h"
 #include "app/practice/ui/practice_screen.h"
 #include "app/practice/ui/random_question_screen.h"
+#include "app/practice/ui/setup_screen.h"
 #include "app/practice/ui/task_screen.h"
 #include "app/system/os/atomic_file.h"
 
@@ -134,7 +135,11 @@ bool apply_practice_action(const Workspace& workspace, const Screen* /*top*/, co
     } else if (const auto* question = action.get_if<OpenRandomQuestion>()) {
         consequences.emplace_back(PushScreen{std::make_shared<RandomQuestionScreen>(workspace, question->kind)});
     } else if (action.is<OpenSetup>()) {
-        consequences.emplace_back(PushScreen{std::make_shared<SetupScreen>(workspace)});
+        SetupEditor editor = practice_state(workspace).last_setup.value_or(SetupEditor());
+        consequences.emplace_back(PushScreen{std::make_shared<SetupScreen>(workspace, std::move(editor))});
+    } else if (const auto* set_up = action.get_if<SetUpCluster>()) {
+        consequences.emplace_back(
+            PushScreen{std::make_shared<SetupScreen>(workspace, SetupEditor(SetupForm(set_up->cluster)))});
     } else if (action.is<OpenExam>()) {
         consequences.push_back(open_exam(workspace));
     } else {

@@ -1,33 +1,21 @@
 #include "app/practice/ui/setup_screen.h"
 
 #include <imgui.h>
-#include <imgui_stdlib.h>
 
 #include <algorithm>
 #include <cmath>
 
-#include "app/framework/ui/widgets.h"
+#include "app/framework/text/short_text.h"
 #include "app/practice/answer_lessons.h"
 #include "app/practice/practice_state.h"
 #include "app/practice/practice_text.h"
-#include "app/practice/quiz_table.h"
-#include "render/format.h"
+#include "app/practice/ui/setup_answers.h"
+#include "app/practice/ui/setup_fields.h"
 
 namespace app {
 namespace {
 
-using practice::Logs;
-
-struct SelectLogEntry : ScreenAction {
-    TypedEntry entry;
-};
-struct SelectRepair : ScreenAction {
-    RepairNodes nodes;
-};
-struct SetAssumedClusterSize : ScreenAction {
-    std::size_t nodes = 0;
-};
-struct StartClusterFromLogs : ScreenAction {};
+struct StartSetup : ScreenAction {};
 
 std::string_view logs_run_title_key(LogsRun run) {
     switch (run) {
@@ -38,252 +26,65 @@ std::string_view logs_run_title_key(LogsRun run) {
     return {};
 }
 
-// --- Editing ---
-
-void change_logs(const PageContext& context, const SetupEditor& editor, const Logs& logs, const TypedEntry& selected) {
-    context.actions.emplace_back(EditLogs{{}, practice::write_labelled_logs(logs, editor.labels())});
-    context.actions.emplace_back(SelectLogEntry{{}, selected});
+// Names the field, because its red border may be out of view.
+std::string setup_problem_text(const SetupProblem& problem, const render::Catalog& catalog) {
+    using enum SetupProblem::Field;
+    std::string text = text_of(problem.notice, catalog);
+    if (problem.field == Name || problem.field == Delay) return text;
+    std::string place = node_name(problem.node, catalog);
+    if (problem.field == LinkDelay) place += " – " + node_name(problem.other, catalog);
+    return catalog.fill("situation.problem_at", {{"place", place}, {"problem", text}});
 }
 
-void text_box(const PageContext& context, const SetupEditor& editor) {
-    const Style& style = context.style;
-    std::string text = editor.text();
-    ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, 1);
-    ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {style.em * 0.6F, std::round(style.em * 0.3F)});
-    const float min_height = std::round(3 * ImGui::GetTextLineHeight() + style.em * 0.8F);
-    const float height = is_stacked(style) ? min_height : std::max(min_height, ImGui::GetContentRegionAvail().y);
-    const bool is_edited = ImGui::InputTextMultiline("###logs_text", &text, {-FLT_MIN, height});
-    describe_text_area(text, style.text("exam.title"));
-    if (is_edited) context.actions.emplace_back(EditLogs{{}, std::move(text)});
-    ImGui::PopStyleVar(2);
-}
-
-void edit_buttons(const PageContext& context, const SetupEditor& editor) {
-    const Style& style = context.style;
-    const auto button = [&](std::string_view key, bool is_enabled) {
-        ImGui::BeginDisabled(!is_enabled);
-        const bool is_pressed = segment_button(style, style.imgui_label(key, key), false);
-        ImGui::EndDisabled();
-        return is_pressed;
-    };
-    const auto next_button = [&](std::string_view key, bool is_enabled) {
-        continue_row(style, style.text(key));
-        return button(key, is_enabled);
-    };
-
-    Logs logs = editor.typed().logs;
-    const TypedEntry& entry = editor.entry();
-    practice::Terms& terms = logs[entry.node].terms;
-    const bool has_entry = entry.index > 0;
-    const auto position = static_cast<std::size_t>(entry.index - 1);
-    if (button("exam.lower_term", has_entry && terms[position] > 1)) --terms[position];
-    if (next_button("exam.raise_term", has_entry && terms[position] < practice::kMaxTerm)) ++terms[position];
-    if (next_button("exam.truncate", has_entry)) terms.resize(position);
-    const std::size_t nodes = editor.logs().size(); // with the assumed ones
-    if (next_button("exam.add_node", nodes < raft::kMaxNodes)) logs.resize(nodes + 1);
-    const bool removes_node = next_button("exam.remove_node", nodes > 1);
-    if (removes_node) logs.resize(nodes - 1);
-    if (logs != editor.typed().logs) change_logs(context, editor, logs, entry);
-    // Otherwise an assumed node would take the place of the removed one.
-    if (removes_node && logs.size() == 2) context.actions.emplace_back(SetAssumedClusterSize{{}, logs.size()});
-    if (next_button("exam.clear", true)) {
-        // The table keeps the last valid text. An empty text is not valid, so one empty log ("-") goes first.
-        context.actions.emplace_back(EditLogs{{}, "-"});
-        context.actions.emplace_back(EditLogs{{}, ""});
+std::string_view vote_problem_key(sim::DiskFault fault) {
+    switch (fault) {
+        case sim::DiskFault::VoteInTermZero: return "situation.vote_in_term_zero";
+        case sim::DiskFault::NoCandidate: return "situation.no_candidate";
+        default: return "situation.vote_without_candidate";
     }
 }
 
-void draw_table(const PageContext& context, const SetupEditor& editor, bool hides_answers, float height) {
-    render::TermTable table = hides_answers || editor.problem() ? table_of(editor.logs()) : editor.table();
-    table.growable_to = practice::kMaxEntries;
-    render::View view = plain_view(context.style);
-    view.selected = render::EntryTarget{editor.entry().node, editor.entry().index};
-    const std::optional<render::Target> clicked =
-        scene_item(context.style, render::term_table_scene(table, view, {ImGui::GetContentRegionAvail().x, height}));
-    if (!clicked) return;
-    const auto& cell = std::get<render::EntryTarget>(*clicked);
-    Logs logs = editor.typed().logs;
-    if (cell.node >= logs.size()) logs = editor.logs(); // the assumed nodes become typed ones
-    practice::Terms& terms = logs[cell.node].terms;
-    if (cell.index <= terms.size()) {
-        context.actions.emplace_back(SelectLogEntry{{}, {cell.node, cell.index}});
-        return;
-    }
-    // A click beyond the end of a log appends an entry.
-    terms.push_back(terms.empty() ? 1 : terms.back());
-    change_logs(context, editor, logs, {cell.node, cell.index});
-}
-
-void draw_editor(const PageContext& context, const SetupEditor& editor) {
-    const Style& style = context.style;
-    if (!is_stacked(style)) edit_buttons(context, editor);
-    prose(style, style.text("exam.about"), style.theme.muted_text, kSmall);
-    text_box(context, editor);
-    if (is_stacked(style)) edit_buttons(context, editor); // the keyboard of a phone would cover a lower text box
-}
-
-// --- Answers ---
-
-void draw_logs_verdict(const PageContext& context, std::string_view verdict, render::Color color,
-                       std::string_view reason) {
-    prose(context.style, "**" + std::string(verdict) + "**", color, kTitle);
-    prose(context.style, reason, context.style.theme.text, kSmall);
-}
-
-void watch_button(const PageContext& context, const SetupEditor& editor, LogsRun run, std::string_view key) {
-    const practice::PlayedRun* played = editor.run(run);
-    if (played != nullptr && !played->scenario.inputs.empty())
-        action_button(context, {.key = key, .begins_row = true}, WatchLogsRun{{}, run});
-}
-
-void draw_possibility(const PageContext& context, const SetupEditor& editor) {
-    const Style& style = context.style;
-    const practice::Possibility& possibility = editor.possibility();
-    section_heading(style, style.text("quiz.kind_possible"));
-    if (editor.is_pending()) return prose(style, style.text("practice.searching"), style.theme.muted_text);
-    render::Color color = style.theme.text;
-    if (possibility.obstacle) color = style.theme.trouble_text;
-    if (possibility.run) color = style.theme.leader_text;
-    draw_logs_verdict(context, possibility_verdict(possibility, style.catalog), color,
-                      possibility_reason(possibility, editor.caveats(), editor.logs(), style.catalog));
-    watch_button(context, editor, LogsRun::Origin, "exam.play_origin");
-}
-
-void draw_loss(const PageContext& context, const SetupEditor& editor) {
-    const Style& style = context.style;
-    const raft::NodeId node = editor.entry().node;
-    const raft::Index index = editor.entry().index;
-    if (index == 0) return;
-    const Logs& logs = editor.logs();
-    section_heading(
-        style, style.catalog.fill("exam.loss_question",
-                                  {{"node", practice::label_of(node, editor.labels())},
-                                   {"index", std::to_string(index)},
-                                   {"term", std::to_string(logs[node].terms[static_cast<std::size_t>(index - 1)])}}));
-    const bool is_safe = index <= practice::common_prefix_length(logs[node].terms, *editor.table().safe);
-    if (is_safe) {
-        draw_logs_verdict(context, style.text("quiz.no"), style.theme.leader_text, style.text("exam.stays"));
-        if (editor.caveats().old_leader) {
-            prose(style, old_leader_text(logs, editor.caveats(), style.catalog), style.theme.text, kSmall);
-        }
-        return;
-    }
-    if (!editor.loss())
-        return draw_logs_verdict(context, style.text("exam.undecided"), style.theme.text, style.text("exam.gave_up"));
-    draw_logs_verdict(context, loss_verdict(logs, node, index, style.catalog), style.theme.trouble_text,
-                      loss_text(*editor.loss(), style.catalog));
-    watch_button(context, editor, LogsRun::Loss, "exam.play_loss");
-}
-
-// Draws the label and a button for each offered node. Returns the node that the user has chosen, or else the current
-// one.
-raft::NodeId node_choice_buttons(const PageContext& context, const SetupEditor& editor, std::string_view key,
-                                 raft::NodeSet offered, raft::NodeId current) {
-    const Style& style = context.style;
-    ImGui::AlignTextToFramePadding();
-    text_colored(style.text(key), style.theme.muted_text);
-    raft::NodeId chosen = current;
-    for (raft::NodeId node = 0; node < editor.typed().logs.size(); ++node) {
-        if (!offered.contains(node)) continue;
-        const std::string label =
-            practice::label_of(node, editor.labels()) + "###" + std::string(key) + sim::NodeNames().of(node);
-        continue_row(style, label);
-        if (segment_button(style, label, node == current)) chosen = node;
-    }
-    return chosen;
-}
-
-void choose_repair_nodes(const PageContext& context, const SetupEditor& editor) {
-    const RepairNodes& current = editor.repair_nodes();
-    raft::NodeSet electable;
-    raft::NodeSet followers;
-    for (const render::TermTable::Row& row : editor.table().rows) {
-        if (!row.voters->empty()) electable.insert(row.node);
-        if (row.node != current.leader) followers.insert(row.node);
-    }
-    const raft::NodeId leader = node_choice_buttons(context, editor, "exam.leader", electable, current.leader);
-    const raft::NodeId follower = node_choice_buttons(context, editor, "exam.follower", followers, current.follower);
-    if (leader != current.leader || follower != current.follower)
-        context.actions.emplace_back(SelectRepair{{}, {leader, follower}});
-}
-
-void draw_repair(const PageContext& context, const SetupEditor& editor) {
-    const Style& style = context.style;
-    if (editor.logs().size() < 2) return;
-    section_heading(style, style.text("quiz.kind_repair"));
-    choose_repair_nodes(context, editor);
-    if (editor.repair()) {
-        prose(style, repair_text(*editor.repair(), editor.repair_nodes().follower, editor.logs(), style.catalog),
-              style.theme.text, kSmall);
-    }
-    watch_button(context, editor, LogsRun::Repair, "exam.play_repair");
-}
-
-void choose_cluster_size(const PageContext& context, const SetupEditor& editor) {
-    const Style& style = context.style;
-    ImGui::AlignTextToFramePadding();
-    text_colored(style.text("exam.cluster_size"), style.theme.muted_text);
-    for (const std::size_t nodes : {2U, 3U, 5U, 7U}) {
-        const std::string label = std::to_string(nodes) + "###cluster_of_" + std::to_string(nodes);
-        continue_row(style, label);
-        if (segment_button(style, label, nodes == editor.logs().size()))
-            context.actions.emplace_back(SetAssumedClusterSize{{}, nodes});
-    }
-}
-
-void draw_answers(const PageContext& context, const SetupEditor& editor, bool hides_answers) {
-    const Style& style = context.style;
-    if (editor.problem()) {
-        prose(style, logs_problem_text(*editor.problem(), style.catalog), style.theme.trouble_text);
-        return prose(style, style.text("exam.table_is_older"), style.theme.muted_text, kSmall);
-    }
-    prose(style, reading_notes(editor.typed(), style.catalog), style.theme.text, kSmall);
-    if (hides_answers) return prose(style, style.text("exam.hidden"), style.theme.muted_text);
-    const bool is_pair = is_leader_and_follower(editor.typed());
-    if (is_pair) choose_cluster_size(context, editor);
-    prose(style, assumptions_text(editor.logs(), editor.typed().logs.size(), style.catalog), style.theme.muted_text,
-          kSmall);
-    if (is_pair && editor.can_start()) draw_repair(context, editor);
-    draw_possibility(context, editor);
-    if (editor.can_start()) {
-        draw_loss(context, editor);
-        if (!is_pair) draw_repair(context, editor);
-    }
-    if (editor.labels().empty()) return; // the table names the voters
-    section_heading(style, style.text("quiz.kind_electable"));
-    prose(style, electable_text(editor.logs(), style.catalog), style.theme.text, kSmall);
+// Returns why the run cannot start, or an empty text. A text that cannot be read has its message at its box.
+std::string start_obstacle_text(const SetupEditor& editor, const render::Catalog& catalog) {
+    if (editor.problem()) return setup_problem_text(*editor.problem(), catalog);
+    if (!editor.safe_entries()) return std::string(catalog.get("situation.cannot_start"));
+    if (!editor.vote_problem()) return {};
+    return catalog.fill("situation.problem_at",
+                        {{"place", node_name(editor.vote_problem()->node, catalog)},
+                         {"problem", catalog.get(vote_problem_key(editor.vote_problem()->fault))}});
 }
 
 } // namespace
 
-SetupScreen::SetupScreen(const Workspace& workspace) : PageScreen(workspace) {
-    if (const auto& last = practice_state(workspace).last_setup) editor_ = *last;
+SetupScreen::SetupScreen(const Workspace& workspace, SetupEditor editor)
+    : PageScreen(workspace), editor_(std::move(editor)) {
+    view_.shows_text = editor_.text_problem().has_value();
 }
 
 std::string SetupScreen::spoken_text() const {
-    const render::Catalog& catalog = workspace().language().catalog;
-    if (editor_.problem()) return logs_problem_text(*editor_.problem(), catalog);
-    if (is_leader_and_follower(editor_.typed()) && editor_.repair()) {
-        return lesson::strip_markup(
-            repair_text(*editor_.repair(), editor_.repair_nodes().follower, editor_.logs(), catalog));
-    }
-    return lesson::strip_markup(possibility_reason(editor_.possibility(), editor_.caveats(), editor_.logs(), catalog));
+    const render::Catalog& catalog = named_language().catalog;
+    if (editor_.text_problem()) return logs_problem_text(*editor_.text_problem(), catalog);
+    if (view_.open_question && editor_.is_readable())
+        return lesson::strip_markup(setup_answer_text(editor_, *view_.open_question, catalog));
+    return editor_.can_start() ? catalog_text("exam.title.about") : start_obstacle_text(editor_, catalog);
 }
 
-lesson::CompiledLesson SetupScreen::lesson_of_run(LogsRun run) const {
+lesson::CompiledLesson SetupScreen::lesson_of_run(LogsRun which) const {
     const Languages& languages = workspace().languages;
-    const lesson::Texts ending = in_all_languages(
-        languages, [&](const render::Catalog& catalog) { return ending_of_run(editor_, run, catalog); });
-    return played_run_lesson(*editor_.run(run), logs_run_title_key(run), ending, languages);
-}
-
-file::Scenario SetupScreen::cluster_with_logs() const {
-    return {.name = title(), .config = practice::cluster_with(editor_.logs())};
+    practice::PlayedRun run = *editor_.run(which);
+    run.scenario.config.names = node_names();
+    const auto ending = [&](const render::Catalog& catalog) { return ending_of_run(editor_, which, catalog); };
+    return played_run_lesson(run, logs_run_title_key(which), in_all_languages(languages, ending, node_names()),
+                             languages);
 }
 
 bool SetupScreen::handle(const Action& action, Actions& consequences) {
-    if (const auto* edit = action.get_if<EditLogs>()) {
-        editor_.edit(edit->text);
+    if (const auto* fields = action.get_if<EditSetup>()) {
+        editor_.edit(fields->form);
+        practice_state(workspace()).last_setup = editor_;
+    } else if (const auto* typed = action.get_if<EditLogs>()) {
+        editor_.edit(typed->text);
+        if (editor_.text_problem()) view_.shows_text = true;
         practice_state(workspace()).last_setup = editor_;
     } else if (const auto* pasted = action.get_if<OpenPastedText>()) {
         consequences.emplace_back(EditLogs{{}, pasted->text});
@@ -291,43 +92,67 @@ bool SetupScreen::handle(const Action& action, Actions& consequences) {
         editor_.select(select->entry);
     } else if (const auto* repair = action.get_if<SelectRepair>()) {
         editor_.select(repair->nodes);
-    } else if (const auto* size = action.get_if<SetAssumedClusterSize>()) {
-        editor_.set_cluster_size(size->nodes);
-        practice_state(workspace()).last_setup = editor_;
     } else if (const auto* watch = action.get_if<WatchLogsRun>()) {
         if (editor_.run(watch->run) != nullptr) consequences.emplace_back(WatchLesson{lesson_of_run(watch->run)});
-    } else if (action.is<StartClusterFromLogs>()) {
-        consequences.emplace_back(OpenPausedRun{cluster_with_logs()});
+    } else if (action.is<StartSetup>()) {
+        file::Scenario scenario = editor_.setup().scenario;
+        scenario.name = catalog_text("situation.run_name");
+        if (editor_.can_start()) consequences.emplace_back(OpenPausedRun{std::move(scenario)});
     } else {
         return false;
     }
     return true;
 }
 
+// A click on a link selects it.
+void SetupScreen::draw_ring(const Style& style, float height) {
+    render::View view = plain_view(style);
+    view.visible = {
+        .roles = false, .values = false, .logs = false, .clients = false, .client_column = false, .log_space = false};
+    if (view_.is_editing_link) view.selected = render::LinkTarget{view_.link.first, view_.link.second};
+    render::Scene scene =
+        render::stage_scene(editor_.preview(), view, {0, 0, ImGui::GetContentRegionAvail().x, height}, layout_);
+    std::erase_if(scene.hits,
+                  [](const render::HitArea& hit) { return !std::holds_alternative<render::LinkTarget>(hit.target); });
+    const std::optional<render::Target> clicked = scene_item(style, scene);
+    if (!clicked) return;
+    const auto& link = std::get<render::LinkTarget>(*clicked);
+    view_.link = {link.from, link.to};
+    view_.focus = SetupView::Focus::LinkDelay;
+}
+
 void SetupScreen::draw_page(const PageContext& context) {
     const Style& style = context.style;
-    const bool stacks = is_stacked(style);
+    const ImVec2 screen = ImGui::GetIO().DisplaySize;
+    // On a small screen the ring scrolls with the fields, which need all the space beside a keyboard.
+    constexpr float kMinWidthForRing = 52; // em
+    const bool has_ring_pane = !is_stacked(style) && screen.x >= kMinWidthForRing * style.em;
+    SetupFields fields(context, editor_, view_);
+    const auto ring_and_links = [&](float ring_height) {
+        draw_ring(style, std::floor(std::max(ring_height, 8 * style.em)));
+        prose(style, style.text("situation.click_link"), style.theme.muted_text, kSmall);
+        fields.draw_links();
+    };
     const auto picture = [&] {
-        if (stacks) return draw_table(context, editor_, hides_answers_, ImGui::GetContentRegionAvail().y);
-        // The text box keeps its place while the table grows.
-        const float table_height = std::round(0.68F * ImGui::GetContentRegionAvail().y);
-        const float editor_top = ImGui::GetCursorPosY() + table_height;
-        draw_table(context, editor_, hides_answers_, table_height - ImGui::GetStyle().ItemSpacing.y);
-        ImGui::SetCursorPosY(std::max(editor_top, ImGui::GetCursorPosY()));
-        draw_editor(context, editor_);
+        ring_and_links(ImGui::GetContentRegionAvail().y - 3 * ImGui::GetFrameHeightWithSpacing());
     };
     const auto panel = [&] {
-        if (stacks) draw_editor(context, editor_);
-        draw_answers(context, editor_, hides_answers_);
+        fields.draw_nodes();
+        prose(style, start_obstacle_text(editor_, style.catalog), style.theme.trouble_text);
+        ImGui::Separator();
+        if (editor_.is_readable()) draw_setup_answers(context, editor_, view_);
+        if (!has_ring_pane) ring_and_links(std::min(0.9F * screen.x, 0.55F * screen.y));
     };
     const auto buttons = [&] {
-        const char* key = hides_answers_ ? "exam.show_answers" : "exam.hide_answers";
-        if (ImGui::Button(style.imgui_label(key, "hide_answers").c_str())) hides_answers_ = !hides_answers_;
-        action_button(
-            context, {.key = "exam.start", .is_enabled = editor_.can_start() && !editor_.problem(), .is_primary = true},
-            StartClusterFromLogs{});
+        action_button(context,
+                      {.key = "exam.start", .is_enabled = editor_.can_start(), .is_primary = true, .begins_row = true},
+                      StartSetup{});
     };
-    draw_panes(style, "logs", {picture, panel, buttons, ImGui::GetIO().DisplaySize.y * 0.34F});
+    Panes panes{.picture = {}, .panel = panel, .buttons = buttons, .panel_share = 0.57F};
+    if (has_ring_pane) panes.picture = picture;
+    draw_panes(style, "logs", panes);
+    // The edit comes first, because an action of this frame may leave the screen.
+    if (fields.form() != editor_.form()) context.actions.insert(context.actions.begin(), EditSetup{{}, fields.form()});
 }
 
 } // namespace app

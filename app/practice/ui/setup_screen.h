@@ -1,25 +1,19 @@
-// The screen of typed logs: their table and text, and beside them the answers.
+// The screen on which the user sets up a situation from a slide or an exam, asks about its logs, and starts it.
 #pragma once
 
-#include "app/framework/ui/page_screen.h"
-#include "app/practice/setup_editor.h"
+#include "app/practice/ui/setup_view.h"
 
 namespace app {
 
-struct OpenSetup : ScreenAction {}; // Opens a new SetupScreen.
-struct EditLogs : ScreenAction {
-    std::string text;
-};
-struct WatchLogsRun : ScreenAction {
-    LogsRun run{};
-};
+struct OpenSetup : ScreenAction {}; // Opens a new SetupScreen with the last situation.
 
 class SetupScreen final : public PageScreen {
   public:
-    explicit SetupScreen(const Workspace& workspace);
+    SetupScreen(const Workspace& workspace, SetupEditor editor);
 
     std::string place() const override { return "practice"; }
     std::string title() const override { return catalog_text("exam.title"); }
+    sim::NodeNames node_names() const override { return editor_.setup().scenario.config.names; }
     std::string spoken_text() const override;
     void tick(const Style& /*style*/, double seconds) override { editor_.tick(seconds); }
     double seconds_until_change() const override { return editor_.is_pending() ? 0 : Screen::seconds_until_change(); }
@@ -29,11 +23,12 @@ class SetupScreen final : public PageScreen {
   private:
     void draw_page(const PageContext& context) override;
     bool handle(const Action& action, Actions& consequences) override;
-    lesson::CompiledLesson lesson_of_run(LogsRun run) const;
-    file::Scenario cluster_with_logs() const;
+    lesson::CompiledLesson lesson_of_run(LogsRun which) const;
+    void draw_ring(const Style& style, float height);
 
     SetupEditor editor_;
-    bool hides_answers_ = false;
+    SetupView view_;
+    render::LayoutCache layout_;
 };
 
 } // namespace app

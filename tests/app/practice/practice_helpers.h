@@ -12,9 +12,9 @@
 #include "app/homework/ui/review_screen.h"
 #include "app/practice/ui/challenge_screen.h"
 #include "app/practice/ui/exam_screen.h"
-#include "app/practice/ui/setup_screen.h"
 #include "app/practice/ui/question_screen.h"
 #include "app/practice/ui/random_question_screen.h"
+#include "app/practice/ui/setup_screen.h"
 #include "tests/app/interface.h"
 
 namespace app_tests::practice_helpers {

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "app/practice/practice_text.h"
+#include "app/practice/quiz_table.h"
 #include "app/practice/quiz_text.h"
 #include "raft/lesson/compile.h"
 #include "tests/app/homework/sample_class.h"
@@ -101,79 +102,14 @@ TEST(Practice, every_random_question_has_a_reason_in_every_language) {
     }
 }
 
-TEST(TypedLogs, are_answered_as_they_are_typed_and_their_runs_can_be_watched) {
-    Interface ui;
-    ui.press("E"); // opens Practice
-    ui.click("exam.title");
-    ui.click("exam.clear");
-    ui.click("logs_text");
-    ui.type("1 2 / 1 2 / 1 3");
-    const practice::Logs logs = screen_as<app::SetupScreen>(ui).editor().logs();
-    EXPECT_EQ(practice::write_logs(logs), "1 2\n1 2\n1 3");
-    ui.click("exam.play_origin");
-    ui.apply(app::GoToStep{ui.program().lesson()->lesson().steps.size() - 1});
-    for (raft::NodeId node = 0; node < logs.size(); ++node)
-        EXPECT_EQ(practice::terms_of(ui.world().servers[node].node.log), logs[node].terms);
-    ui.click("back");
-    ui.click("exam.start");
-    EXPECT_FALSE(ui.program().is_on_page());
-    EXPECT_EQ(practice::terms_of(ui.world().servers[2].node.log), logs[2].terms);
-}
-
-TEST(TypedLogs, keep_their_labels_when_edited_and_get_no_answers_while_unreadable) {
-    Interface ui;
-    ui.press("E"); // opens Practice
-    ui.click("exam.title");
-    ui.apply(app::EditLogs{{}, "Server 1  1 2\nServer 2  1"});
-    ui.click("exam.raise_term");
-    EXPECT_EQ(screen_as<app::SetupScreen>(ui).editor().text(), "Server 1: 1 3\nServer 2: 1");
-    EXPECT_TRUE(ui.exists("exam.play_origin"));
-    ui.apply(app::EditLogs{{}, "1 - 2"});
-    EXPECT_FALSE(ui.exists("exam.play_origin"));
-    EXPECT_FALSE(ui.enabled("exam.start"));
-}
-
-TEST(TypedLogs, two_are_part_of_a_larger_cluster_unless_the_user_says_otherwise) {
-    Interface ui;
-    ui.apply(app::OpenSetup{});
-    ui.apply(app::OpenPastedText{"leader: 2 5 5 5\nfollower: 2 3 3"});
-    const app::SetupEditor& editor = screen_as<app::SetupScreen>(ui).editor();
-    EXPECT_TRUE(ui.program().screen().spoken_text().starts_with(
-        "Suppose that leader wins term 6 and appends a new entry at index 5. follower rejects"));
-    EXPECT_TRUE(editor.possibility().run);
-    EXPECT_EQ(editor.table().safe, practice::Terms{2});
-    ui.click("cluster_of_2");
-    EXPECT_TRUE(editor.possibility().obstacle);
-    ui.choose({"cluster_of_3", "exam.remove_node"});
-    EXPECT_EQ(practice::write_logs(editor.logs()), "2 5 5 5\n2 3 3");
-}
-
-TEST(TypedLogs, are_repaired_by_the_node_that_the_text_calls_the_leader) {
-    app::SetupEditor editor;
-    for (const char* text :
-         {"follower: 1 3 / leader: 1 2", "S1: 1 3 / S2 (leader): 1 2", "C: 1 3 (old leader) / D: 1 2 <- leader"}) {
-        editor.edit(text);
-        EXPECT_EQ(editor.repair().value().run.leaderships.front().leader, 1) << text;
-    }
-    EXPECT_EQ(editor.labels(), (practice::Labels{"C", "D", "E"}));
-    EXPECT_EQ(editor.typed().ignored, std::vector<std::string>{"(old leader)"});
-}
-
-TEST(TypedLogs, an_entry_that_conflicts_with_a_safe_one_can_be_lost) {
-    app::SetupEditor editor;
-    editor.edit("1 3 / 1 3 / 1 2");
-    editor.select(app::TypedEntry{2, 2}); // the second entry of the third log
-    EXPECT_EQ(editor.table().safe, (practice::Terms{1, 3}));
-    EXPECT_TRUE(editor.loss());
-}
-
-TEST(TypedLogs, the_bar_for_safe_entries_lies_under_no_other_entry) {
-    app::SetupEditor editor;
-    editor.edit("2 3 4 / 2 5 / 2 5");
+TEST(QuizTable, the_bar_for_safe_entries_lies_under_no_other_entry) {
+    const practice::Logs logs{{{2, 3, 4}}, {{2, 5}}, {{2, 5}}};
+    render::TermTable table = app::table_of(logs);
+    table.safe = practice::safe_entries(logs);
     render::View view;
     view.theme = &render::light_theme();
     view.catalog = &app_tests::languages().get("en").catalog;
-    const render::Scene scene = render::term_table_scene(editor.table(), view, {800, 600});
+    const render::Scene scene = render::term_table_scene(table, view, {800, 600});
     std::string marked;
     for (const auto& hit : scene.hits) {
         const auto is_its_bar = [&](const render::Shape& shape) {

@@ -175,6 +175,7 @@ TEST(Questions, a_run_of_typed_logs_ends_with_its_answer) {
                                       {app::LogsRun::Repair, "D now has the log of A. **It has kept 2 of"}}) {
         Interface ui;
         ui.apply(app::OpenSetup{});
+        ui.apply(app::OpenPastedText{"1 1 2 2 4 / 1 1 2 2 / 1 1 2 / 1 1 3 / 1"});
         ui.apply(app::WatchLogsRun{{}, run});
         ASSERT_NE(ui.program().lesson(), nullptr);
         const lesson::CompiledLesson& shown = ui.program().lesson()->lesson();

@@ -222,6 +222,8 @@ TEST(Accessibility, a_menu_button_opens_and_closes_its_menu) {
 TEST(Accessibility, a_field_can_be_filled_and_emptied) {
     Interface ui({.page = "place=practice"});
     ui.apply(app::OpenSetup{});
+    press_button(ui, "Paste as text");
+    expect_named_controls(ui, "set-up");
     for (const std::string text : {"1 1 2\n1 1\n1 3", ""}) {
         request(ui, Kind::Fill, Role::TextArea, "Logs", text);
         EXPECT_EQ(screen_as<app::SetupScreen>(ui).editor().text(), text);

@@ -94,7 +94,7 @@ TEST(TwoScreens, of_the_editor_with_a_dropped_file) {
 
 TEST(TwoScreens, of_typed_logs) {
     const auto work = [](Interface& ui, bool is_first) {
-        ui.choose({"place_practice", "exam.title", "exam.clear"});
+        ui.choose({"place_practice", "exam.title", "exam.clear", "paste_text"});
         fill_field(ui, "logs_text", is_first ? "1 2 / 1" : "1 3 / 1 3");
     };
     expect_both_keep_their_state(work, [](Interface& ui) { return screen_as<app::SetupScreen>(ui).editor().text(); });

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "app/framework/ui/dialog_window.h"
+#include "app/framework/ui/page_widgets.h"
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
 #include "app/play/session/cluster_form.h"
@@ -239,6 +240,20 @@ void show_timing_change_warnings(const Style& style, const sim::World& world, co
     if (has_link_latencies(world)) text_wrapped(style.text("setup.own_latencies"), style.theme.muted_text);
 }
 
+// The answers of the set-up screen assume that all nodes are members. `cluster` is null if the form has an error.
+void set_up_button(const Style& style, const Cluster* cluster, Actions& actions) {
+    const std::string label = style.imgui_label("situation.open", "set_up");
+    continue_row(style, label);
+    const bool is_enabled = cluster != nullptr && cluster->config.options.initial_members.empty();
+    ImGui::BeginDisabled(!is_enabled);
+    if (flat_button(style, label.c_str()) && is_enabled) {
+        actions.emplace_back(ShowDialog{Dialog::None});
+        actions.emplace_back(SetUpCluster{{}, *cluster});
+    }
+    ImGui::EndDisabled();
+    item_tooltip(style, style.text(is_enabled ? "exam.title.about" : "situation.needs_members"));
+}
+
 } // namespace
 
 void ClusterDialog::init(const DialogContext& context, Dialog dialog) {
@@ -350,6 +365,7 @@ void ClusterDialog::show(const Style& style, const DialogContext& context, Dialo
         ImGui::SameLine();
         shows_all_ = flat_button(style, style.imgui_label("card.more", "more_settings").c_str());
     }
+    if (is_new) set_up_button(style, cluster, actions);
 
     // Messages go below the buttons, so that the buttons do not move.
     if (is_new && form_.extensions.contains(raft::Rule::ReadByLease)) {

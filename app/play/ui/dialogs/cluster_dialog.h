@@ -9,6 +9,10 @@
 
 namespace app {
 
+struct SetUpCluster : ScreenAction { // Opens the screen on which each node and link of this cluster can be set up.
+    Cluster cluster;
+};
+
 class ClusterDialog {
   public:
     // Draws the dialog. `dialog` is NewCluster or Timing.

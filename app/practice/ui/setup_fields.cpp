@@ -1,0 +1,393 @@
+#include "app/practice/ui/setup_fields.h"
+
+#include <imgui_internal.h>
+#include <imgui_stdlib.h>
+
+#include <algorithm>
+#include <cmath>
+
+#include "app/framework/text/short_text.h"
+#include "app/framework/ui/widgets.h"
+#include "app/practice/practice_text.h"
+#include "render/draw.h"
+#include "render/format.h"
+#include "render/symbols.h"
+
+namespace app {
+namespace {
+
+constexpr float kEntryInset = 0.16F; // em; between the entries and the border of their field
+
+// Gives fields a thin border and no fill while the object exists.
+class QuietFrame {
+  public:
+    QuietFrame(const Style& style, bool is_invalid) {
+        ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, is_invalid ? 2 : 1);
+        ImGui::PushStyleVarX(ImGuiStyleVar_FramePadding, std::round(0.45F * style.em));
+        ImGui::PushStyleColor(ImGuiCol_Border, to_u32(is_invalid ? style.theme.trouble_text : style.theme.border));
+        ImGui::PushStyleColor(ImGuiCol_FrameBg, to_u32(style.theme.surface));
+    }
+    QuietFrame(const QuietFrame&) = delete;
+    QuietFrame& operator=(const QuietFrame&) = delete;
+    ~QuietFrame() {
+        ImGui::PopStyleColor(2);
+        ImGui::PopStyleVar(2);
+    }
+};
+
+struct SetupField {
+    std::string id;
+    std::string name; // for screen readers
+    std::string hint; // the default
+    float width = 0;
+    bool is_invalid = false;
+    bool selects_all = true;
+};
+
+bool setup_field(const Style& style, const SetupField& field, std::string& text) {
+    const QuietFrame frame(style, field.is_invalid);
+    ImGui::SetNextItemWidth(field.width);
+    const bool is_edited = ImGui::InputTextWithHint(field.id.c_str(), field.hint.c_str(), &text,
+                                                    field.selects_all ? ImGuiInputTextFlags_AutoSelectAll : 0);
+    describe_field(text, field.name);
+    return is_edited;
+}
+
+// The id does not depend on the node's name, which may be changing.
+std::string node_field_id(std::string_view field, raft::NodeId node) {
+    return "###" + std::string(field) + '_' + raft::name_of(node);
+}
+
+void label_before_field(const Style& style, std::string_view key) {
+    ImGui::AlignTextToFramePadding();
+    text_colored(style.text(key), style.theme.muted_text);
+    ImGui::SameLine();
+}
+
+std::string duration_hint(const sim::Range& range) {
+    const std::string text = render::milliseconds(range);
+    return text.substr(0, text.find(' ')); // the unit stands beside the field
+}
+
+} // namespace
+
+bool SetupFields::has_problem(Field field, NodePair nodes) const {
+    const std::optional<SetupProblem>& problem = editor_.problem();
+    return problem && problem->field == field && NodePair(problem->node, problem->other) == nodes;
+}
+
+std::string SetupFields::spoken_name(std::string_view key, raft::NodeId node) const {
+    return node_name(node, style_.catalog) + ' ' + std::string(style_.text(key));
+}
+
+// --- Nodes ---
+
+void SetupFields::draw_nodes() {
+    draw_name_choices();
+    if (view_.shows_text) draw_text_box();
+    prose(style_, editor_.reading_notes(style_.catalog), style_.theme.text, kSmall);
+    ImGui::PushStyleVarY(ImGuiStyleVar_ItemSpacing, std::round(0.25F * style_.em));
+    choose_columns();
+    // A class reads the logs from afar, so the rows grow while most of the panel stays free for an answer.
+    const float row_height = std::min(
+        2.9F * style_.em, 0.34F * ImGui::GetWindowHeight() / std::max(5.0F, static_cast<float>(form_.node_count)));
+    const float growth = columns_.has_two_lines ? 0 : std::max(0.0F, row_height - ImGui::GetFrameHeight());
+    ImGui::PushStyleVarY(ImGuiStyleVar_FramePadding, ImGui::GetStyle().FramePadding.y + std::floor(growth / 2));
+    draw_headings();
+    for (raft::NodeId node = 0; node < form_.node_count; ++node)
+        draw_node_row(node);
+    ImGui::PopStyleVar(2);
+    draw_node_buttons();
+}
+
+// A choice sets only the first name, because the others continue it.
+void SetupFields::draw_name_choices() {
+    const sim::NodeNames current = form_.names();
+    for (const std::string first : {"", "S1", "P1", "(a)"}) {
+        const sim::NodeNames names(std::span(&first, 1));
+        const std::string label = names.of(0) + ", " + names.of(1) + "###names_" + names.of(0);
+        if (!first.empty()) {
+            continue_row(style_, label);
+        } else if (!is_stacked(style_)) {
+            label_before_field(style_, "situation.names");
+        }
+        if (!segment_button(style_, label, names == current)) continue;
+        for (NodeForm& node : form_.nodes)
+            node.name.clear();
+        form_.nodes[0].name = first;
+    }
+    const std::string label = style_.imgui_label("situation.paste", "paste_text");
+    continue_row(style_, label);
+    if (!is_stacked(style_))
+        ImGui::SetCursorPosX(ImGui::GetCursorPosX() + ImGui::GetContentRegionAvail().x - button_width(style_, label));
+    if (!segment_button(style_, label, view_.shows_text)) return;
+    view_.shows_text = !view_.shows_text;
+    if (view_.shows_text) {
+        view_.focus = SetupView::Focus::Text;
+    } else if (editor_.text_problem()) {
+        context_.actions.emplace_back(EditLogs{{}, ""});
+    }
+}
+
+void SetupFields::draw_text_box() {
+    prose(style_, style_.text("exam.about"), style_.theme.muted_text, kSmall);
+    std::string text = editor_.text();
+    const QuietFrame frame(style_, editor_.text_problem().has_value());
+    if (view_.focus == SetupView::Focus::Text) {
+        focus_next_item();
+        view_.focus = SetupView::Focus::None;
+    }
+    const float height = (is_stacked(style_) ? 2 : 4) * ImGui::GetTextLineHeight() + ImGui::GetFrameHeight();
+    const bool is_edited = ImGui::InputTextMultiline("###logs_text", &text, {-FLT_MIN, height});
+    describe_text_area(text, style_.text("situation.text"));
+    if (is_edited) context_.actions.emplace_back(EditLogs{{}, std::move(text)});
+    if (!editor_.text_problem()) return;
+    prose(style_, logs_problem_text(*editor_.text_problem(), style_.catalog), style_.theme.trouble_text);
+    prose(style_, style_.text("exam.table_is_older"), style_.theme.muted_text, kSmall);
+}
+
+void SetupFields::choose_columns() {
+    constexpr float kMinLogWidth = 9; // em
+    constexpr float kMinEntryWidth = 1.1F;
+    const float em = style_.em;
+    const float gap = ImGui::GetStyle().ItemSpacing.x;
+    Columns& c = columns_;
+    c = {.name = std::max(3 * em, style_.touch_size),
+         .term = std::max(2.6F * em, style_.touch_size),
+         .vote = 4.6F * em,
+         .timeout = 5.8F * em,
+         .up = std::max(ImGui::GetTextLineHeight() + 2, style_.touch_size)};
+    for (raft::NodeId node = 0; node < editor_.logs().size(); ++node) {
+        c.name = std::max(c.name, text_width(node_name(node, style_.catalog)) + em);
+        c.entry_count = std::max(c.entry_count, editor_.logs()[node].terms.size() -
+                                                    static_cast<std::size_t>(editor_.setup().cluster.assumed_entries));
+    }
+    const auto entries = static_cast<float>(c.entry_count);
+    const float other_fields = c.term + c.vote + c.timeout + 3 * gap;
+    c.log = ImGui::GetContentRegionAvail().x - c.name - c.up - 2 * gap;
+    c.has_two_lines = c.log - other_fields < std::max(kMinLogWidth, kMinEntryWidth * entries) * em;
+    if (!c.has_two_lines) c.log -= other_fields;
+    // Some of the field stays free, so that a click there edits the log while clicks on entries select them.
+    c.entry = std::floor(std::min(2.7F * em, c.log / (entries + 0.8F)));
+}
+
+void SetupFields::draw_headings() {
+    const float size = style_.em * (style_.presenting ? kNormal : kSmall);
+    const float line_height = std::round(1.3F * size);
+    const float gap = ImGui::GetStyle().ItemSpacing.x;
+    const ImVec2 corner = ImGui::GetCursorScreenPos();
+    const render::TextFormat format{size, render::Weight::Regular, render::Align::Center, style_.theme.muted_text};
+    render::Scene scene;
+    render::Point at{0, line_height / 2};
+    const auto heading = [&](std::string_view words, float width) {
+        const std::string text(words);
+        render::write_centered(scene, {at.x + width / 2, at.y}, text, render::fitted(format, text, width + gap / 2));
+        at.x += width + gap;
+    };
+    const auto state_headings = [&] {
+        heading(style_.text("logs.term"), columns_.term);
+        heading("votedFor", columns_.vote);
+        heading(style_.text("situation.timeout"), columns_.timeout);
+    };
+    heading(style_.text("situation.name"), columns_.name);
+    const float log_x = at.x;
+    for (std::size_t i = 0; i < columns_.entry_count; ++i) {
+        at.x = log_x + kEntryInset * style_.em / 2 + gap / 2 + columns_.entry * static_cast<float>(i);
+        heading(std::to_string(form_.assumed_entries + i + 1), columns_.entry - gap);
+    }
+    at.x = log_x;
+    heading(columns_.entry_count == 0 ? style_.text("situation.log_heading") : "", columns_.log);
+    if (!columns_.has_two_lines) state_headings();
+    heading(style_.text("situation.up"), columns_.up);
+    if (columns_.has_two_lines) {
+        at = {log_x, at.y + line_height};
+        state_headings();
+    }
+    render::paint(scene, *ImGui::GetWindowDrawList(), style_.fonts, {corner.x, corner.y});
+    ImGui::Dummy({1, at.y + line_height / 2});
+}
+
+void SetupFields::draw_node_row(raft::NodeId node) {
+    NodeForm& fields = form_.nodes[node];
+    const auto field = [&](Field which, const char* id, std::string_view key, const std::string& hint, float width,
+                           std::string& text) {
+        setup_field(style_,
+                    {node_field_id(id, node), spoken_name(key, node), hint, width, has_problem(which, {node, 0})},
+                    text);
+    };
+    const auto state_fields = [&] {
+        field(Field::Term, "term", "logs.term", std::to_string(practice::highest_term(editor_.logs())), columns_.term,
+              fields.term);
+        ImGui::SameLine();
+        draw_vote_field(node);
+        ImGui::SameLine();
+        field(Field::Timeout, "timeout", "situation.timeout", duration_hint(form_.base.config.timing.election),
+              columns_.timeout, fields.timeout);
+    };
+    field(Field::Name, "name", "situation.name", form_.names().of(node), columns_.name, fields.name);
+    ImGui::SameLine();
+    const float log_x = ImGui::GetCursorPosX();
+    draw_log_field(node);
+    ImGui::SameLine();
+    if (!columns_.has_two_lines) {
+        state_fields();
+        ImGui::SameLine();
+    }
+    ImGui::SetCursorPosY(ImGui::GetCursorPosY() + std::floor((ImGui::GetFrameHeight() - columns_.up) / 2));
+    ImGui::PushStyleVarY(ImGuiStyleVar_FramePadding, (columns_.up - ImGui::GetTextLineHeight()) / 2);
+    checkbox(style_, node_field_id("up", node).c_str(), &fields.is_up);
+    ImGui::PopStyleVar();
+    name_item(spoken_name("situation.up", node));
+    if (columns_.has_two_lines) {
+        ImGui::SetCursorPosX(log_x);
+        state_fields();
+        ImGui::Spacing();
+    }
+}
+
+// A log is typed as text, and is shown as entries while its field does not have the keyboard.
+void SetupFields::draw_log_field(raft::NodeId node) {
+    NodeForm& fields = form_.nodes[node];
+    const std::string id = node_field_id("log", node);
+    const bool is_typed_in = ImGui::GetActiveID() == ImGui::GetID(id.c_str());
+    const std::optional<practice::TypedLogs> log = is_typed_in ? std::nullopt : read_log_field(fields.log);
+    const bool shows_entries = log && log->logs[0].terms.size() <= columns_.entry_count;
+    ImGui::BeginGroup();
+    ImGui::PushStyleColor(ImGuiCol_Text, shows_entries ? 0 : to_u32(style_.theme.text));
+    if (view_.open_question == LogsQuestion::Safe) ImGui::SetNextItemAllowOverlap();
+    const SetupField field{.id = id,
+                           .name = spoken_name("situation.log", node),
+                           .hint = std::string(style_.text("situation.empty")),
+                           .width = columns_.log,
+                           .is_invalid = has_problem(Field::Log, {node, 0}),
+                           .selects_all = false};
+    if (setup_field(style_, field, fields.log)) fields.pasted_commands.clear();
+    ImGui::PopStyleColor();
+    if (shows_entries) draw_entries(node, log->logs[0].terms, item_rect());
+    ImGui::EndGroup();
+}
+
+// While the answer about safety is open, bars mark the entries that are safe or will be lost, and a click selects one.
+void SetupFields::draw_entries(raft::NodeId node, const practice::Terms& terms, render::Rect field) {
+    const render::Theme& theme = style_.theme;
+    const float inset = std::round(kEntryInset * style_.em);
+    const bool shows_safety =
+        view_.open_question == LogsQuestion::Safe && editor_.is_readable() && editor_.safe_entries();
+    render::Scene scene;
+    for (std::size_t i = 0; i < terms.size(); ++i) {
+        const render::Rect box{field.x + inset + columns_.entry * static_cast<float>(i), field.y + inset,
+                               columns_.entry - inset, field.height - (shows_safety ? 3 : 2) * inset};
+        render::draw_entry(scene, theme, {terms[i]}, box, style_.em);
+        if (!shows_safety) continue;
+        const TypedEntry entry{node, form_.assumed_entries + i + 1};
+        if (const EntryFate fate = editor_.fate_of(entry); fate != EntryFate::Open) {
+            const render::Rect bar{box.x, box.bottom() + 1, box.width, 1.4F * inset};
+            scene.shapes.emplace_back(render::Box{bar, 0, fate == EntryFate::Safe ? theme.leader : theme.trouble, {}});
+        }
+        const bool is_selected = entry == editor_.entry();
+        if (is_selected) scene.shapes.emplace_back(render::Box{box, inset, render::kNone, {theme.text, 0.8F * inset}});
+        ImGui::SetCursorScreenPos({box.x, field.y});
+        const std::string index = std::to_string(entry.index);
+        if (ImGui::InvisibleButton((node_field_id("entry", node) + index).c_str(), {columns_.entry, field.height},
+                                   ImGuiButtonFlags_EnableNav))
+            context_.actions.emplace_back(SelectLogEntry{{}, entry});
+        name_item(spoken_name("logs.index", node) + ' ' + index);
+        mark_item_on(is_selected);
+    }
+    render::paint(scene, *ImGui::GetWindowDrawList(), style_.fonts);
+}
+
+void SetupFields::draw_vote_field(raft::NodeId node) {
+    std::optional<raft::NodeId>& vote = form_.nodes[node].vote;
+    const std::vector<raft::Disk>& disks = editor_.setup().scenario.config.disks;
+    const raft::NodeId shown = vote.value_or(node < disks.size() ? disks[node].voted_for : raft::kNobody);
+    const std::string preview = shown == raft::kNobody ? "–" : style_.catalog.names().brief(shown);
+    const std::string id = node_field_id("vote", node);
+    const ImGuiID item = ImGui::GetID(id.c_str());
+    const QuietFrame frame(style_, editor_.vote_problem() && editor_.vote_problem()->node == node);
+    ImGui::PushStyleColor(ImGuiCol_Text, vote ? to_u32(style_.theme.text) : ImGui::GetColorU32(ImGuiCol_TextDisabled));
+    if (begin_combo(style_, id.c_str(), preview.c_str(), columns_.vote)) {
+        ImGui::PushStyleColor(ImGuiCol_Text, to_u32(style_.theme.text));
+        if (combo_item(style_.imgui_label("situation.automatic", "automatic"), !vote)) vote.reset();
+        if (combo_item(style_.imgui_label("app.nobody", "nobody"), vote == raft::kNobody)) vote = raft::kNobody;
+        for (raft::NodeId candidate = 0; candidate < form_.node_count; ++candidate) {
+            if (combo_item(node_name(candidate, style_.catalog) + node_field_id("for", candidate), vote == candidate))
+                vote = candidate;
+        }
+        ImGui::PopStyleColor();
+        end_combo();
+    }
+    ImGui::PopStyleColor();
+    if (AccessibleNode* combo = accessible_item(item)) combo->name = node_name(node, style_.catalog) + " votedFor";
+}
+
+void SetupFields::draw_node_buttons() {
+    ImGui::SetCursorPosY(ImGui::GetCursorPosY() + std::round(0.25F * style_.em));
+    if (page_button(context_,
+                    {.key = "exam.add_node", .is_enabled = form_.node_count < raft::kMaxNodes, .begins_row = true}))
+        ++form_.node_count;
+    if (page_button(context_, {.key = "exam.remove_node", .is_enabled = form_.node_count > 1})) --form_.node_count;
+    if (page_button(context_, {"exam.clear"})) {
+        form_ = SetupForm(form_.base);
+        view_ = {};
+    }
+}
+
+// --- Links ---
+
+void SetupFields::draw_link_choice() {
+    const sim::NodeNames& names = style_.catalog.names();
+    const auto link_name = [&](NodePair ends) { return names.brief(ends.first) + " – " + names.brief(ends.second); };
+    const QuietFrame frame(style_, /*is_invalid=*/false);
+    if (!begin_combo(style_, "###link", link_name(view_.link).c_str(),
+                     std::max(5.8F * style_.em, text_width(link_name(view_.link)) + 2 * style_.em)))
+        return;
+    for (raft::NodeId a = 0; a < form_.node_count; ++a) {
+        for (auto b = static_cast<raft::NodeId>(a + 1); b < form_.node_count; ++b) {
+            const NodePair ends{a, b};
+            if (combo_item(link_name(ends) + node_field_id("link", a) + raft::name_of(b), ends == view_.link))
+                view_.link = ends;
+        }
+    }
+    end_combo();
+}
+
+void SetupFields::draw_links() {
+    if (form_.node_count < 2) return;
+    if (view_.link.second >= form_.node_count) view_.link = {0, 1};
+    const float width = 4.2F * style_.em;
+    const auto unit = [&] {
+        ImGui::SameLine();
+        text_colored("ms", style_.theme.muted_text);
+    };
+
+    label_before_field(style_, "situation.link");
+    draw_link_choice();
+    ImGui::SameLine();
+    LinkForm& link = form_.links[view_.link];
+    if (view_.focus == SetupView::Focus::LinkDelay) {
+        focus_next_item();
+        view_.focus = SetupView::Focus::None;
+    }
+    const SetupField delay{.id = node_field_id("delay", view_.link.first) + raft::name_of(view_.link.second),
+                           .name = std::string(style_.text("situation.delay")),
+                           .hint = duration_hint(editor_.setup().scenario.config.timing.latency),
+                           .width = width,
+                           .is_invalid = has_problem(Field::LinkDelay, view_.link)};
+    setup_field(style_, delay, link.delay);
+    view_.is_editing_link = ImGui::IsItemActive();
+    unit();
+    const std::string cut = style_.imgui_label("situation.cut", "cut_link");
+    continue_row(style_, cut);
+    if (segment_button(style_, cut, link.is_cut)) link.is_cut = !link.is_cut;
+    if (link == LinkForm{}) form_.links.erase(view_.link);
+
+    label_before_field(style_, "situation.other_links");
+    setup_field(
+        style_,
+        {"###other_delay", "", duration_hint(form_.base.config.timing.latency), width, has_problem(Field::Delay, {})},
+        form_.delay);
+    unit();
+}
+
+} // namespace app

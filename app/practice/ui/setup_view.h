@@ -1,0 +1,40 @@
+// What the parts of the set-up screen share: its actions, and what the user has opened or selected.
+#pragma once
+
+#include "app/framework/ui/page_screen.h"
+#include "app/practice/setup_editor.h"
+
+namespace app {
+
+struct EditSetup : ScreenAction {
+    SetupForm form;
+};
+struct EditLogs : ScreenAction { // Replaces the nodes by those of a text.
+    std::string text;
+};
+struct SelectLogEntry : ScreenAction {
+    TypedEntry entry;
+};
+struct SelectRepair : ScreenAction {
+    RepairNodes nodes;
+};
+struct WatchLogsRun : ScreenAction {
+    LogsRun run{};
+};
+
+enum class LogsQuestion : std::uint8_t { Possible, Electable, Safe, Repair };
+
+struct SetupView {
+    std::optional<LogsQuestion> open_question;
+    bool reveals_answer = false; // scrolls to the answer that has just been opened
+    bool shows_text = false;
+    NodePair link{0, 1};
+    bool is_editing_link = false;
+    enum class Focus : std::uint8_t {
+        None,
+        Text,
+        LinkDelay
+    } focus = Focus::None; // the field that is to get the keyboard
+};
+
+} // namespace app
