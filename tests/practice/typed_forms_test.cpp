@@ -4,7 +4,7 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
-#include "raft/practice/logs.h"
+#include "raft/practice/possibility.h"
 #include "raft/sim/random.h"
 #include "tests/source_folder.h"
 
@@ -38,7 +38,6 @@ TEST(TypedForms, are_read_or_refused_as_listed) {
     }
 }
 
-// A click on a cell rewrites the text, in whatever state the user has left it.
 TEST(TypedForms, keep_their_logs_when_they_are_rewritten_also_with_a_part_deleted) {
     sim::Random random(1);
     for (const nlohmann::json& form : forms()) {
@@ -57,9 +56,9 @@ TEST(TypedForms, keep_their_logs_when_they_are_rewritten_also_with_a_part_delete
 
 TEST(TypedForms, keep_their_labels_and_name_what_is_ignored) {
     const TypedLogs read =
-        typed("Figure 7\n1 4 leader for term 8\na) 1 (crashed)\nfollower: 1 commitIndex=1\nfollower: -");
+        typed("Figure 7\n1 4 leader for term 8\na) 1 (slow)\nfollower: 1 commitIndex=1\nfollower: -");
     EXPECT_THAT(read.labels, ElementsAre("leader", "(a)", "follower 1", "follower 2"));
-    EXPECT_THAT(read.ignored, ElementsAre("Figure 7", "(crashed)", "commitIndex=1"));
+    EXPECT_THAT(read.ignored, ElementsAre("Figure 7", "(slow)", "commitIndex=1"));
     EXPECT_EQ(read.logs[0].current_term, 8U);
     EXPECT_THAT(typed("B: 1\nA: 2").labels, ElementsAre("B", "A"));
 }
@@ -76,7 +75,8 @@ TEST(TypedForms, are_refused_for_their_own_reason) {
     for (const auto& [text, kind] : {std::pair{"1 1 - 2", Hole},
                                      {"1:1 2:1\n1 1", OtherNotation},
                                      {"S1 | 4 | 1 2\nS2 | 4 | 1", OtherColumns},
-                                     {"index 20 21\n1 1", LateStart},
+                                     {"index 2001 2002\n1 1", LateStart},
+                                     {"(a) 1 (b) 2\n(a) 1 (b) 3", RepeatedLabel},
                                      {"Round 2\nS1: 1", TwoReadings},
                                      {"1 2 3 4 5 6\n1 1", TwoReadings}})
         EXPECT_EQ(std::get<LogsProblem>(read_typed_logs(text)).kind, kind) << text;
@@ -91,6 +91,59 @@ TEST(TypedForms, keep_indexes_that_begin_after_1) {
     EXPECT_TRUE(read.ignored.empty());
     EXPECT_EQ(typed("index 19 20\n2 2").logs[0].terms.size(), kMaxEntries);
     EXPECT_EQ(std::get<LogsProblem>(read_typed_logs("index 7 8 9\nS1: 2 - 3")).word, "8");
+}
+
+TEST(TypedForms, get_the_same_answers_wherever_their_indexes_begin) {
+    for (const char* rows :
+         {"S1: 1 2\nS2: 1 2\nS3: 1 3", "S1: 2 4\nS2: 3\nS3: 2 5", "S1: 2 @3\nS2: 2 @3\nS3: 3 @3", "S1: 1 1\nS2: -"}) {
+        SCOPED_TRACE(rows);
+        const Logs early = typed(std::string("index 2 3\n") + rows).logs;
+        const Logs late = typed(std::string("index 102 103\n") + rows).logs;
+        const Possibility expected = possibility_of(early);
+        const Possibility found = possibility_of(late);
+        ASSERT_EQ(found.is_possible(), expected.is_possible().value());
+        if (found.run) {
+            EXPECT_EQ(safe_entry_count(late), safe_entry_count(early) + 100);
+        } else {
+            EXPECT_EQ(found.obstacle->index, expected.obstacle->index + 100);
+        }
+    }
+}
+
+TEST(TypedForms, may_have_more_entries_than_a_run_has_clients) {
+    EXPECT_TRUE(possibility_of(typed("index 1000 1001\nS1: 1 2").logs).run);
+}
+
+TEST(TypedForms, say_how_they_have_read_a_row_that_counts_up) {
+    for (const auto& [text, is_header] : {std::pair{"Nr. 1 2 3\nS1 1 1 2\nS2 1", true},
+                                          {"i: 7 8\nA: 1 1\nB: 1", true},
+                                          {"S1 1 1 2\nS2 1\npos 1 2 3", true},
+                                          {"Alice 1 2 3\nBob 1 1", false},
+                                          {"1 2 3\n1 1 2\n1", false}})
+        EXPECT_EQ(typed(text).doubtful_row.value().is_read_as_indexes, is_header) << text;
+    for (const char* text : {"old: 1 2 3\n(a) 1 1", "X: 1 2 3\nY: 1 1", "L: 1 2 3\nS2: 1 1", "# 4 5 6\nS1 1\nS2 1"}) {
+        EXPECT_FALSE(typed(text).doubtful_row) << text;
+        EXPECT_EQ(typed(text).logs.size(), 2U) << text;
+    }
+}
+
+TEST(TypedForms, have_a_node_down_only_if_they_plainly_say_so) {
+    for (const char* text :
+         {"S1: 1 (crashed)", "S1 (down): 1", "S1: 1 # is offline", "1 (dead)", "S1 crashed: 1", "S1: 1（宕机）"})
+        EXPECT_TRUE(typed(text).logs[0].is_down) << text;
+    for (const char* text : {"S1: 1 (not crashed)", "S1: 1 (stepped down)", "S1: 1 # crashed and restarted"}) {
+        EXPECT_FALSE(typed(text).logs[0].is_down) << text;
+        EXPECT_EQ(typed(text).ignored.size(), 1U) << text;
+    }
+}
+
+TEST(TypedForms, have_their_commands_compared_in_every_notation) {
+    for (const char* text : {"1 x←1\n1 x←2", "1 add x\n1 mov x", "1:x\n1:y", "1:101\n1:102",
+                             "S1 [{Term:1 Command:5}]\nS2 [{Term:1 Command:6}]"})
+        EXPECT_TRUE(obstacle_of_commands(typed(text))) << text;
+    for (const char* text :
+         {"1 x←1\n1 X = 1", "1 x←1\n2 x←2", "1:1 2:1\n1:1", "1 (committed) 1 (committed)\n1 (uncommitted)"})
+        EXPECT_FALSE(obstacle_of_commands(typed(text))) << text;
 }
 
 TEST(TypedForms, have_a_limit_of_size) {

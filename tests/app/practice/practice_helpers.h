@@ -90,4 +90,9 @@ inline const practice::Assignment& shipped() {
     return kChallenges;
 }
 
+inline void fill_field(Interface& ui, std::string_view field, std::string_view text) {
+    ui.click(field);
+    ui.type(text);
+}
+
 } // namespace app_tests::practice_helpers

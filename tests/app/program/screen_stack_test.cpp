@@ -13,11 +13,6 @@ std::string homework_file(const std::string& folder, const std::string& name) {
     return (assets().parent_path() / "tests" / "compatibility" / folder / name).string();
 }
 
-void fill_field(Interface& ui, std::string_view field, std::string_view text) {
-    ui.click(field);
-    ui.type(text);
-}
-
 void begin_homework(Interface& ui, const std::string& folder, std::string_view student) {
     const auto loaded = app::read_assignment(read_text_file(homework_file(folder, "assignment.json")), shipped());
     ui.apply(app::OpenPastedText{app::student_copy(std::get<practice::Assignment>(loaded))});

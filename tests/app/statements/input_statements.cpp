@@ -56,7 +56,7 @@ bool describes_link(const Phrase& said, const auto& link, bool cut, const sim::W
 bool names_affected_links(const Phrase& said, const auto& input) {
     if (!input.from && !input.to) return said.phrase("where").key == "input.everywhere";
     const auto name = [](std::optional<raft::NodeId> node) { return node ? sim::NodeNames().of(*node) : ""; };
-    return said.text("where") == name(input.from) + " → " + name(input.to);
+    return said.text("where") == name(input.from) + (input.both ? " – " : " → ") + name(input.to);
 }
 
 bool is_request(const Phrase& said, const auto& input) {
@@ -208,6 +208,19 @@ void add_client_and_time_inputs(Registry& registry) {
     add_input<sim::SetTiming>(registry, {"input.timing"}, [](const Phrase& said, const auto&, const sim::World&) {
         return !said.fact("changes").phrases.empty();
     });
+    add_input<sim::SetTiming>(registry, {"input.own_timeout", "input.cluster_timeout"},
+                              [](const Phrase& said, const auto& input, const sim::World& world) {
+                                  const auto own = sim::own_timeout(world, said.node("node"));
+                                  return input.only_for == said.node("node") &&
+                                         (own ? said.text("time") == render::milliseconds(*own) : !said.has("time"));
+                              });
+    registry.source("a node's own timeout, which random runs do not set", [](Moment& moment) {
+        const std::array<sim::Input, 2> inputs{sim::set_own_timeout(0, {sim::kSecond, sim::kSecond}),
+                                               sim::set_own_timeout(0, sim::kTimeoutOfCluster)};
+        const Recording changed = record_future(moment.world(), 0, inputs);
+        for (std::size_t i = 0; i < inputs.size(); ++i)
+            moment.check(app::input_text(inputs[i], 1, Moment::catalog()), {.event = &changed.events.at(i)});
+    });
     add_input<sim::SetTiming>(registry, {"input.timing_disk"},
                               [](const Phrase& said, const auto&, const sim::World& world) {
                                   return said.text("time") == render::milliseconds(world.config.timing.disk);
@@ -324,6 +337,8 @@ void check_actions(Moment& moment) {
         const auto actions = actions_on(selected, world);
         if (!actions.empty()) world = check_action(moment, world, actions[random.next() % actions.size()]);
     }
+    const std::array<sim::Input, 2> set_up{sim::set_own_timeout(0, {sim::kSecond, sim::kSecond}), sim::Kill{0}};
+    check_action(moment, world, set_up);
     for (const sim::Situation situation :
          {sim::Situation::SplitVote, sim::Situation::KillAfterFirstCopy, sim::Situation::TwoChanges}) {
         if (const auto inputs = sim::inputs_for(situation, moment.world()))
@@ -376,6 +391,9 @@ void add_action_statements(Registry& registry) {
     add({"act.drop"}, counts_its_inputs<sim::Drop>);
     add({"act.delay"}, counts_its_inputs<sim::Delay>);
     add({"act.copy"}, counts_its_inputs<sim::Copy>);
+    add({"act.set_up"}, [](const Phrase& said, const Action& action) {
+        return said.number("count") == action.inputs<sim::SetTiming>().size() + action.inputs<sim::Kill>().size();
+    });
     add({"act.rejoin"}, have_rejoined);
     add({"act.begin_loads"},
         [](const Phrase& said, const Action& action) { return counts_loads(said, action, /*started=*/true); });
@@ -414,6 +432,7 @@ const Registration kInputs([](Registry& registry) {
     // The last three count the rows that their buttons unfold.
     registry.labels({"input.any_node", "input.everywhere", "act.and", "act.comma", "act.part", "act.parts",
                      "act.entries", "act.steps"});
+    registry.labels({"timeline.set_up"});
     // The usual runs are too few for these.
     registry.rare(
         {"input.clock_as_usual", "input.copy", "input.delay", "input.deliver", "input.drop", "input.no_duplicate"});

@@ -51,6 +51,14 @@ bool grants_vote(const Terms& voter, const Terms& candidate) {
     return node.voted_for == request.from;
 }
 
+NodeSet nodes_down(const Logs& logs) {
+    NodeSet down;
+    for (NodeId node = 0; node < logs.size(); ++node) {
+        if (logs[node].is_down) down.insert(node);
+    }
+    return down;
+}
+
 NodeSet voters_for(const AboutLogs& about, const Terms& candidate) {
     return about.nodes_whose_log([&](const Terms& voter) { return grants_vote(voter, candidate); });
 }
@@ -142,6 +150,16 @@ void check_typed_logs(Moment& moment) {
         const Logs cluster = app::assumed_cluster(pair, nodes).logs;
         moment.check_example(app::assumptions_text(cluster, pair.logs.size(), Moment::catalog()), {.detail = cluster});
     }
+    for (const char* text : {"1 / 1 2 (down) / 1", "1 / 1 (down) / 1 (down)"}) {
+        const Logs logs = std::get<Logs>(practice::parse_logs(text));
+        moment.check_example(
+            app::assumptions_text(logs, logs.size(), Moment::catalog()) + app::electable_text(logs, Moment::catalog()),
+            {.detail = logs});
+    }
+    const auto typed = std::get<practice::TypedLogs>(practice::read_typed_logs("1 x / 1 x 2 y / 1 x 2 z"));
+    moment.check_example(
+        app::possibility_reason(app::possibility_with_commands(typed), {}, typed.logs, Moment::catalog()),
+        {.detail = typed});
     // Random logs rarely have these answers.
     for (const char* text :
          {"1 @3 / 1 @3 / - @2", "1 2 4 / 3 / 1 5", "1 2 / 1 2 / 1 3", "- / -", "1 2 6 / 1 3 7 / 4 / 1 8 / 1 8"})
@@ -177,6 +195,14 @@ void add_about_logs(Registry& registry, Keys keys, bool (*is_true)(const AboutLo
 // Registers the reasons why logs are impossible. Only the facts that a reason names are checked here; tests/practice
 // compares the verdict itself with the explorer.
 void add_obstacles(Registry& registry) {
+    registry.statement("exam.two_commands", [](const Phrase& said, const Context& context) {
+        const auto& example = context.detail<Example>();
+        const auto& typed = std::any_cast<const practice::TypedLogs&>(example.detail);
+        const AboutLogs about{said, typed.logs, example};
+        return about.has_entry(about.log()) && about.has_entry(about.log("other")) &&
+               typed.commands[said.node("node")].at(about.index() - 1) !=
+                   typed.commands[said.node("other")].at(about.index() - 1);
+    });
     add_about_logs(registry, {"exam.terms_decrease"}, [](const AboutLogs& about) {
         return about.log().at(about.index() - 1) < about.log().at(about.index() - 2);
     });
@@ -275,8 +301,13 @@ void add_origins(Registry& registry) {
 // Registers the statements about who can win and which entries are safe. Safety is checked only for the next election;
 // tests/practice compares it with the explorer.
 void add_futures(Registry& registry) {
+    add_about_logs(registry, {"exam.assumes_down"},
+                   [](const AboutLogs& about) { return about.said.nodes("nodes") == nodes_down(about.logs); });
+    add_about_logs(registry, {"exam.nobody_wins"}, [](const AboutLogs& about) {
+        return !about.is_majority(NodeSet::first(static_cast<int>(about.logs.size())).without(nodes_down(about.logs)));
+    });
     add_about_logs(registry, {"exam.can_win"}, [](const AboutLogs& about) {
-        return voters_for(about, about.log()) == about.said.nodes("voters") &&
+        return voters_for(about, about.log()).without(nodes_down(about.logs)) == about.said.nodes("voters") &&
                about.is_majority(about.said.nodes("voters"));
     });
     add_about_logs(registry, {"exam.end_elections"}, [](const AboutLogs& about) {
@@ -335,13 +366,16 @@ std::vector<Index> probes_of(const AboutLogs& about) {
     return probes;
 }
 
-std::uint64_t rejections_with_decrement(raft::Node leader, raft::Node follower, raft::Message request) {
+// Returns the prevLogIndex of each.
+std::vector<std::string> rejections_with_decrement(raft::Node leader, raft::Node follower, raft::Message request) {
     leader.options.back_up = raft::BackUp::Decrement;
     raft::Effects effects;
-    for (std::uint64_t rejections = 0;; ++rejections) {
+    std::vector<std::string> rejections;
+    while (true) {
         raft::step(follower, raft::Received{request}, effects);
         const raft::Message reply = effects.messages.at(0);
         if (raft::acknowledged_by(reply.body)) return rejections;
+        rejections.push_back(std::to_string(std::get<raft::AppendEntries>(request.body).prev_log_index));
         raft::step(leader, raft::Received{reply}, effects);
         request = effects.messages.at(0);
     }
@@ -371,8 +405,10 @@ void add_repairs(Registry& registry) {
                    raft::is_replication_reply(step->sent[0].body);
         });
         const raft::Node& leader = first.world.servers[first.message->from].node;
+        const auto rejections = rejections_with_decrement(leader, first.before, *first.message);
         return leader.next_index[first.node] == about.said.number("next") &&
-               rejections_with_decrement(leader, first.before, *first.message) == about.said.number("count");
+               raft::join(rejections, "") == about.said.text("rejected") &&
+               rejections.size() == about.said.number("count");
     });
     add_about_logs(registry, {"exam.end_repair"}, [](const AboutLogs& about) {
         const auto& servers = about.example.run->end.servers;
@@ -441,6 +477,8 @@ const Registration kPractice([](Registry& registry) {
                             "exam.other_notation", "exam.other_columns", "exam.late_start", "exam.ignored",
                             "exam.too_many_entries", "practice.count", "practice.done", "quiz.score", "quiz.wrong",
                             "marks.files", "teacher.ready"});
+    registry.general_texts({"exam.repeated_label", "exam.read_as_indexes", "exam.read_as_log", "situation.*",
+                            "situation.bad_time", "situation.problem_at", "situation.renamed"});
     // About hand-ins and marks, not about a cluster.
     registry.general_texts({"marks.assignment_unsaved",
                             "marks.task_changed",

@@ -77,6 +77,21 @@ TEST(Statements, are_true_in_random_runs) {
     }
 }
 
+TEST(Statements, are_true_if_nodes_have_their_own_timeouts) {
+    FindingsByKey findings;
+    for (std::uint64_t seed = 2; seed < 2 + sim::testing::run_count(30); ++seed) {
+        sim::testing::VariedRun run = sim::testing::varied_run(seed);
+        sim::Random random(seed);
+        for (raft::NodeId node = 0; node < run.config.options.nodes; ++node) {
+            const sim::Time timeout = random.between(4, 40) * 20 * sim::kMillisecond;
+            if (random.chance(70))
+                run.inputs.insert(run.inputs.begin(), {0, sim::set_own_timeout(node, {timeout, timeout})});
+        }
+        Moment(seed, std::move(run), findings).check_all();
+    }
+    expect_none_false(findings);
+}
+
 TEST(Statements, are_true_in_rare_situations) {
     FindingsByKey findings;
     Moment(426, findings).check_all();  // all of a leader's followers are still joining

@@ -1,0 +1,190 @@
+// The set-up screen, as a lecturer uses it with a question of their own.
+#include <gmock/gmock.h>
+
+#include "app/practice/ui/setup_screen.h"
+#include "tests/app/practice/practice_helpers.h"
+
+namespace app_tests {
+namespace {
+
+using testing::HasSubstr;
+using namespace practice_helpers;
+
+class SetupPage : public testing::Test {
+  protected:
+    SetupPage() { ui.choose({"place_practice", "exam.title"}); }
+
+    const app::SetupEditor& editor() { return screen_as<app::SetupScreen>(ui).editor(); }
+
+    // Fills one field of each node, beginning with the first.
+    void fill_column(const std::string& field, std::initializer_list<const char*> texts) {
+        raft::NodeId node = 0;
+        for (const char* text : texts)
+            fill_field(ui, field + '_' + raft::name_of(node++), text);
+    }
+
+    std::string answer_to(const std::string& question) {
+        ui.click("quiz.kind_" + question);
+        return ui.program().screen().spoken_text();
+    }
+
+    Interface ui;
+};
+
+TEST_F(SetupPage, plays_an_election_with_given_timeouts_and_delays_and_then_with_another_number) {
+    ui.click("names_P1");
+    fill_column("timeout", {"100", "120 ms", "600", "600", "0.6 s"});
+    for (const std::string link : {"AB", "AC", "AD"}) {
+        ui.choose({"link", "link_" + link});
+        fill_field(ui, "delay_" + link, "40");
+    }
+    ui.click("exam.start");
+    EXPECT_FALSE(ui.session().playing());
+    ASSERT_THAT(ui.program().data().events->rows, testing::SizeIs(1));
+    EXPECT_THAT(ui.program().data().events->rows[0].sentences, testing::SizeIs(1));
+    ui.pause_at(200 * sim::kMillisecond);
+    ASSERT_EQ(sim::current_leader(ui.world()), 1);
+    EXPECT_EQ(ui.world().config.names.of(1), "P2");
+    EXPECT_EQ(ui.world().servers[1].role_since, 140 * sim::kMillisecond);
+    EXPECT_EQ(ui.world().servers[1].recent.election.granted, (raft::NodeSet{1, 2, 3}));
+
+    ui.click("back");
+    fill_field(ui, "timeout_B", "150");
+    ui.click("exam.start");
+    ui.pause_at(200 * sim::kMillisecond);
+    EXPECT_EQ(sim::current_leader(ui.world()), 0);
+}
+
+TEST_F(SetupPage, gives_no_vote_to_a_node_that_is_down_or_cut_off) {
+    ui.click("names_S1");
+    fill_column("log", {"1 1 3", "1 1", "1 1 3", "1 1 2", "1 1 3 3"});
+    ui.click("up_E");
+    EXPECT_THAT(answer_to("electable"),
+                testing::StartsWith(
+                    "S1 can get the votes of S1, S2, S3 and S4. S3 can get the votes of S1, S2, S3 and S4. A node"));
+    ui.choose({"cut_link", "up_D"});
+    EXPECT_EQ(practice::electable_nodes(editor().logs()), raft::NodeSet{2});
+}
+
+TEST_F(SetupPage, repairs_a_log_as_figure_2_does) {
+    ui.choose({"names_(a)", "exam.remove_node", "exam.remove_node"});
+    fill_column("log", {"1 1 4 4 4", "1 1 2", "1 1 4 4"});
+    EXPECT_THAT(answer_to("repair"), HasSubstr("(b) rejects the AppendEntries with prevLogIndex 5, 4, 3,"));
+    ui.click("exam.play_repair");
+    EXPECT_EQ(ui.world().config.names.of(1), "(b)");
+}
+
+TEST_F(SetupPage, folds_its_answers_and_plays_their_runs) {
+    ui.click("paste_text");
+    ui.type("1 2 / 1 2 / 1 3");
+    const practice::Logs logs = editor().logs();
+    EXPECT_EQ(practice::write_logs(logs), "1 2\n1 2\n1 3");
+    EXPECT_FALSE(ui.exists("exam.play_origin"));
+    ui.choose({"quiz.kind_possible", "exam.play_origin"});
+    ui.apply(app::GoToStep{ui.program().lesson()->lesson().steps.size() - 1});
+    for (raft::NodeId node = 0; node < logs.size(); ++node)
+        EXPECT_EQ(practice::terms_of(ui.world().servers[node].node.log), logs[node].terms);
+    ui.choose({"back", "exam.start"});
+    EXPECT_EQ(practice::terms_of(ui.world().servers[2].node.log), logs[2].terms);
+}
+
+TEST_F(SetupPage, starts_with_the_pasted_names_indexes_and_crashes) {
+    ui.apply(app::OpenPastedText{"index: 19 20\nold: 2 2\n(a) 2\n(b) 2 (crashed)"});
+    ui.click("exam.start");
+    EXPECT_EQ(ui.world().config.names.spaced({0, 1, 2}), "old (a) (b)");
+    EXPECT_EQ(ui.world().servers[0].node.log.last_index(), 20U);
+    EXPECT_FALSE(ui.world().servers[2].up);
+}
+
+TEST_F(SetupPage, compares_pasted_commands_until_the_log_is_edited) {
+    ui.apply(app::OpenPastedText{"S1: 1 a←4, 3 b←2\nS2: 1 a←4, 3 b←7\nS3: 1 a←4"});
+    fill_field(ui, "timeout_B", "100");
+    EXPECT_THAT(answer_to("possible"), HasSubstr("different commands at index 2"));
+    EXPECT_FALSE(ui.enabled("exam.start"));
+    fill_field(ui, "log_B", " 3");
+    EXPECT_TRUE(ui.enabled("exam.start"));
+}
+
+TEST_F(SetupPage, neither_answers_nor_starts_while_something_cannot_be_read) {
+    for (const auto& [field, text] : {std::pair{"name_B", "A"},
+                                      {"log_A", "1 - 2"},
+                                      {"log_A", "x"},
+                                      {"term_C", "x"},
+                                      {"timeout_A", "0"},
+                                      {"other_delay", "9-3"}}) {
+        fill_field(ui, field, text);
+        EXPECT_FALSE(ui.exists("quiz.kind_possible")) << field;
+        EXPECT_FALSE(ui.enabled("exam.start")) << field;
+        ui.click("exam.clear");
+        EXPECT_TRUE(ui.enabled("exam.start")) << field;
+    }
+    ui.apply(app::OpenPastedText{"S1: 2   S1: 2 4"});
+    EXPECT_FALSE(ui.exists("quiz.kind_possible"));
+    EXPECT_FALSE(ui.enabled("exam.start"));
+}
+
+TEST_F(SetupPage, starts_with_a_given_vote_unless_it_is_impossible) {
+    ui.choose({"vote_A", "for_C"});
+    EXPECT_THAT(ui.program().screen().spoken_text(), HasSubstr("term 0"));
+    fill_field(ui, "term_A", "4");
+    ui.click("exam.start");
+    EXPECT_EQ(ui.world().servers[0].node.current_term, 4U);
+    EXPECT_EQ(ui.world().servers[0].node.voted_for, 2);
+}
+
+TEST_F(SetupPage, takes_two_logs_as_part_of_a_larger_cluster_unless_the_user_says_otherwise) {
+    ui.apply(app::OpenPastedText{"leader: 2 5 5 5\nfollower: 2 3 3"});
+    EXPECT_THAT(answer_to("repair"),
+                testing::StartsWith("Suppose that L wins term 6 and appends a new entry at index 5. follower rejects"));
+    EXPECT_TRUE(editor().possibility().run);
+    EXPECT_EQ(editor().safe_entries(), practice::Terms{2});
+    ui.click("exam.remove_node");
+    EXPECT_EQ(practice::write_logs(editor().logs()), "2 5 5 5\n2 3 3");
+    EXPECT_TRUE(editor().possibility().obstacle);
+}
+
+TEST_F(SetupPage, repairs_with_the_node_that_the_text_calls_the_leader) {
+    for (const char* text :
+         {"follower: 1 3 / leader: 1 2", "S1: 1 3 / S2 (leader): 1 2", "C: 1 3 (old leader) / D: 1 2 <- leader"}) {
+        ui.apply(app::OpenPastedText{text});
+        EXPECT_EQ(editor().repair().value().run.leaderships.front().leader, 1) << text;
+    }
+    EXPECT_THAT(editor().reading_notes(languages().get("en").catalog),
+                testing::AllOf(HasSubstr("“(old leader)”"), HasSubstr("(C) = “C”")));
+}
+
+TEST_F(SetupPage, shows_how_a_clicked_entry_that_conflicts_with_a_safe_one_is_lost) {
+    ui.apply(app::OpenPastedText{"1 3 / 1 3 / 1 2"});
+    EXPECT_THAT(answer_to("safe"), HasSubstr("Entry 2 of term 3 is safe"));
+    EXPECT_FALSE(ui.exists("exam.play_loss"));
+    ui.click("entry_C2");
+    EXPECT_TRUE(ui.exists("exam.play_loss"));
+}
+
+TEST_F(SetupPage, opens_from_new_cluster_with_its_size) {
+    ui.apply(app::ShowDialog{app::Dialog::NewCluster});
+    ui.choose({"nodes_7", "set_up"});
+    EXPECT_EQ(editor().logs().size(), 7U);
+}
+
+TEST(OwnDurations, are_set_in_the_menus_of_a_running_cluster) {
+    Interface ui;
+    ui.pause_at(500 * sim::kMillisecond);
+    ui.apply(app::OpenMenu{render::NodeTarget{1}});
+    ui.click("own_timeout");
+    fill_field(ui, "duration", "170");
+    ui.key(ImGuiKey_Enter);
+    EXPECT_EQ(sim::own_timeout(ui.world(), 1), (sim::Range{170 * sim::kMillisecond, 170 * sim::kMillisecond}));
+    ui.apply(app::OpenMenu{render::LinkTarget{0, 2}});
+    ui.choose({"own_delay", "ms_40"});
+    const render::View view{.theme = &render::light_theme(), .catalog = &languages().get("en").catalog};
+    std::vector<std::string> labels;
+    for (const render::Shape& shape : render::stage_scene(ui.world(), view, {0, 0, 1200, 700}).shapes) {
+        if (const auto* text = std::get_if<render::Text>(&shape); text != nullptr && text->text.ends_with(" ms"))
+            labels.push_back(text->text);
+    }
+    EXPECT_THAT(labels, testing::ElementsAre("170 ms", "40 ms"));
+}
+
+} // namespace
+} // namespace app_tests

@@ -1,0 +1,82 @@
+# Situations from slides and exams on the command line: names, timeouts, delays, and logs in files.
+# shellcheck source=tests/program/expectations.bash
+# shellcheck disable=SC1111,SC1112 # the messages have these quotation marks
+source "$(dirname "$0")/expectations.bash"
+stored=$source/tests/compatibility/set-up
+
+# wins FILE NODE MS: the run has one election that succeeds.
+wins() {
+    expect 0 run "$stored/$1" --events events.jsonl
+    grep '"becomes_leader"' events.jsonl >winners.jsonl
+    [ "$(wc -l <winners.jsonl)" = 1 ] || fail "$1 does not have one leader: $(cat winners.jsonl)"
+    has winners.jsonl "\"node\": \"$2\""
+    has winners.jsonl "\"at\": $3"
+}
+
+# People read the names, and programs the letters.
+wins names.json B ""
+has .out "S2  leader     term 1"
+expect 0 explain "$stored/names.json" --at 400 --why-not leader --node s3
+has .out "S3"
+cp .out by-name.txt
+expect 0 explain "$stored/names.json" --at 400 --why-not leader --node C
+same .out by-name.txt
+refused '--node: is "P1", expected a node, S1 S2 S3' explain "$stored/names.json" --at 400 --node P1
+echo '{"raftarium": 9, "nodes": ["<b>", "x&y"]}' >markup.json
+expect 0 shot markup.json --at 400 --out markup.svg
+has markup.svg "&lt;b&gt;"
+has markup.svg "x&amp;y"
+
+wins own-timeouts.json A 140,
+has .out "A  leader     term 1"
+wins deliver-by-ends.json A 9,
+expect 0 run "$stored/forced-timeouts.json"
+has .out "C  leader     term 3"
+wins delays-one-way.json B ""
+wins delays-two-way.json C 155,
+wins delays-both.json C 155,
+
+# answers LINE…: gives the lines to `logs` as a file.
+answers() {
+    printf '%s\n' "$@" >logs.txt
+    expect 0 logs logs.txt
+}
+
+answers "old: 2 2 5" "(a) 2 2" "(b) 2 2 5" "(c) 2" "(d) 2 3"
+expect 0 logs logs.txt --out origin.json
+has origin.json '"nodes": ["old", "(a)", "(b)", "(c)", "(d)"]'
+refused "--out: is the input file" logs logs.txt --out logs.txt
+
+answers "S1: 2 2 4" "S2: 2 2" "S3: 2 2 4" "S4: 2 (crashed)" "S5: 2"
+has .out "S4 is down"
+expect 0 logs logs.txt --json
+has .out '"electable": { "A": ["A", "B", "C", "E"], "C": ["A", "B", "C", "E"] }, "safe": 2'
+
+answers "S1: 1 a←4, 3 b←2" "S2: 1 a←4, 3 b←7" "S3: 1 a←4"
+has .out "No. S1 and S2 have different commands at index 2 in term 3."
+! grep -q safe .out || fail "impossible logs have safe entries: $(cat .out)"
+
+answers "S1: 1 2 1" "S2: 1 2" "S3: 1"
+has .out "No. In S1’s log the term decreases"
+"$program" logs - <logs.txt >piped.txt
+same .out piped.txt
+: >empty.txt
+for name in empty.txt missing.txt missing; do
+    refused "$name: reading: " logs "$name"
+done
+refused "LOG: names a file" logs logs.txt "1 2"
+
+answers "| i | 1 | 2 | 3 |" "|---|---|---|---|" "| S1 | 1 | 1 | 2 |" "| S2 | 1 | 1 | 3 |" "| S3 | 1 | | |"
+has .out "is read as the indexes"
+has .out "cluster of 3"
+has .out "Yes. "
+
+answers "index: 19 20 21 22" "S1: 3 3 4 4" "S2: 3 3 4" "S3: 3 3"
+has .out "index 19 20 21 22"
+has .out "Yes. "
+has .out "Entry 21 of term 4 is safe"
+has .out "S1’s entry 22 of term 4 can be lost"
+
+refused "LOG: reading: Log 2 repeats the label “S1”" logs $'S1: 2 2     S1: 2 2 4\nS2: 2 4     S2: 2 2 4\nS3: 2       S3: 2'
+
+finish
