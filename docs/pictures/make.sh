@@ -229,7 +229,12 @@ picture_challenge() {
 
 picture_exam_logs() {
     open_window '' '#challenge=all'
-    click_and_leave 335 140
+    click 335 140
+    click 1200 77
+    xdotool type 'S1: 1 1 3 / S2: 1 1 / S3: 1 1 3 / S4: 1 1 2 / S5: 1 1 3 3 (down)'
+    settle
+    click 1200 77
+    click_and_leave 650 422
     save
 }
 
