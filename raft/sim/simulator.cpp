@@ -15,6 +15,11 @@
 namespace sim {
 RAFTARIUM_ABI_BEGIN
 
+std::uint32_t heartbeats_in_timeout(const World& world, NodeId node) {
+    return heartbeats_in_timeout(
+        {.election = election_timeout(world, node), .heartbeat = world.config.timing.heartbeat});
+}
+
 NodeTimer earliest_timer(const World& world) {
     NodeTimer earliest;
     for (const Server& server : world.servers) {
@@ -194,13 +199,12 @@ void Simulator::take_snapshot(NodeId node) {
 
 void Simulator::change_members(NodeId leader, const raft::MembershipChangeRequested& request) {
     step(leader,
-         raft::MembershipChangeRequested{request.members, request.one_at_a_time,
-                                         heartbeats_in_timeout(world_.config.timing)},
+         raft::MembershipChangeRequested{request.members, request.one_at_a_time, heartbeats_in_timeout(world_, leader)},
          cause_);
 }
 
 void Simulator::transfer_leadership(NodeId leader, NodeId to) {
-    step(leader, raft::TransferRequested{to, heartbeats_in_timeout(world_.config.timing)}, cause_);
+    step(leader, raft::TransferRequested{to, heartbeats_in_timeout(world_, leader)}, cause_);
 }
 
 // Timers and leases keep their progress and continue at the new speed.

@@ -39,6 +39,9 @@ Time next_imported_time(const World& world);
 // Returns the node's current options. Its disk counts as slow until all pending writes have finished.
 raft::Options options_of(const World& world, NodeId node);
 
+// Returns the number of heartbeat intervals in the node's minimum election timeout, rounded up.
+std::uint32_t heartbeats_in_timeout(const World& world, NodeId node);
+
 // Returns how long a client waits for a reply before it retries.
 Time reply_timeout(const Timing& timing);
 

@@ -37,6 +37,8 @@ bool has_writes(const World& world, NodeId node) {
 // A disk counts as slow while it has pending writes, even if the disk time has since been set to zero.
 raft::Options options_of(const World& world, NodeId node) {
     raft::Options options = effective_options(world.config);
+    if (options.extensions.contains(raft::Rule::CheckQuorum))
+        options.heartbeats_in_timeout = heartbeats_in_timeout(world, node);
     options.slow_disk = options.slow_disk || has_writes(world, node);
     return options;
 }

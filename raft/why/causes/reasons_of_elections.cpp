@@ -90,7 +90,7 @@ void add_lost_quorum(Collector& c) {
         return (is_fault_or_timing(input) && counts) || std::holds_alternative<sim::ChangeMembers>(input);
     };
     const sim::Time since = leadership_start(c);
-    const sim::Time last_check = c.event.at - c.past.timing_at(c.event.at).election.max;
+    const sim::Time last_check = c.event.at - c.past.election_timeouts_at(c.event.at).max;
     c.add_faults(c.search(since, may_block_replies), std::max(since, last_check));
 }
 

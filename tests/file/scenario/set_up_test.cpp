@@ -95,6 +95,18 @@ TEST(OwnTimeout, shortens_the_leases_of_the_other_nodes) {
     EXPECT_LT(sim::lease_expiry(world, 0), 60 * sim::kMillisecond);
 }
 
+TEST(OwnTimeout, is_how_long_a_leader_waits_to_hear_from_a_majority) {
+    sim::Config config;
+    config.options.extensions = {raft::Rule::CheckQuorum};
+    config.timing.latency = {200 * sim::kMillisecond, 200 * sim::kMillisecond};
+    sim::World world = sim::make_world(config);
+    for (raft::NodeId node = 0; node < world.node_count(); ++node)
+        sim::apply(world, sim::set_own_timeout(node, {(node + 1) * sim::kSecond, (node + 1) * sim::kSecond}));
+    sim::advance(world, 5 * sim::kSecond);
+    EXPECT_EQ(sim::current_leader(world), 0);
+    EXPECT_EQ(world.servers[0].node.current_term, 1U);
+}
+
 TEST(InputsOnLinks, apply_in_both_directions_only_if_they_say_so) {
     const sim::World world =
         named_world_at(0, R"({"at": 0, "do": "loss", "percent": 30, "from": "A", "to": "B", "both": true},
