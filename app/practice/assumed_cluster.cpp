@@ -11,7 +11,7 @@ practice::TypedLogs assumed_cluster(practice::TypedLogs typed, std::optional<std
     // One more node suffices for any two logs that can occur at all, because an empty log votes for everyone.
     const std::size_t size = nodes.value_or(is_leader_and_follower(typed) ? 3 : 0);
     while (typed.logs.size() < size) {
-        std::string label = practice::label_of(static_cast<raft::NodeId>(typed.logs.size()), {});
+        std::string label = sim::NodeNames(typed.labels).of(static_cast<raft::NodeId>(typed.logs.size()));
         while (std::ranges::count(typed.labels, label) > 0)
             ++label.front();
         if (!typed.labels.empty()) typed.labels.push_back(label);

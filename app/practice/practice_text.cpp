@@ -58,6 +58,12 @@ std::string obstacle_text(const practice::Obstacle& obstacle, const Catalog& cat
                                   {"nodes", listed_names(obstacle.refusers, catalog)}});
     };
     std::string text = fill(log_obstacle_key(obstacle));
+    if (!obstacle.commands.empty()) {
+        append_sentence(text,
+                        catalog.fill("exam.commands_read", {{"first", file::printable(obstacle.commands[0])},
+                                                            {"second", file::printable(obstacle.commands[1])}}),
+                        catalog);
+    }
     if (obstacle.kind == practice::Obstacle::Kind::NoElection)
         append_sentence(text, fill(obstacle.refusers.empty() ? "exam.no_voters" : "exam.refusers"), catalog);
     return text;
@@ -117,6 +123,7 @@ std::string reading_notes(const practice::TypedLogs& typed, const Catalog& catal
         text = catalog.fill("exam.assumes_entries", {{"count", to_string(typed.assumed_entries)},
                                                      {"index", to_string(typed.assumed_entries + 1)}});
     }
+    if (typed.is_renumbered) append_sentence(text, catalog.get("exam.renumbered"), catalog);
     if (const auto& row = typed.doubtful_row) {
         append_sentence(text,
                         catalog.fill(row->is_read_as_indexes ? "exam.read_as_indexes" : "exam.read_as_log",

@@ -92,6 +92,8 @@ std::variant<TypedLogs, LogsProblem> read_typed_logs(std::string_view text) {
         typed.ignored.insert(typed.ignored.end(), row.remarks.begin(), row.remarks.end());
         Terms& terms = typed.logs[i].terms;
         terms.insert(terms.begin(), static_cast<std::size_t>(typed.assumed_entries), 1);
+        if (detail::peek(table.indexes, 0).is("0") && !terms.empty() && !row.cells[0].is("0"))
+            typed.is_renumbered = true;
         typed.logs[i].is_down = row.is_down;
         if (!typed.leader && row.is_leader) typed.leader = static_cast<NodeId>(i);
         if (!row.current_term) continue;

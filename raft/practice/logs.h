@@ -46,7 +46,7 @@ struct LogsProblem {
         OtherColumns,  // `word` shows that the columns of the table are not just indexes
         LateStart,     // the first index is `word`, which is above kMaxFirstIndex
         TooLong,       // the text has more than kMaxTextSize bytes
-        SeveralLogs,   // the row `word` may stand for more than one node
+        SeveralLogs,   // the row `word` may hold more than one log
         RepeatedLabel, // an earlier log has the label `word` too
     };
     Kind kind = Kind::NoLog;
@@ -76,6 +76,7 @@ struct TypedLogs {
     std::optional<NodeId> leader = {};   // the first node that the text calls the leader
     std::vector<Commands> commands = {}; // by node
     std::optional<DoubtfulRow> doubtful_row = {};
+    bool is_renumbered = false; // the text has an entry at index 0, which has become index 1
 };
 
 // Reads a table in which each row has a label, cells and remarks, such as "(a) 1 1 4 @5", and all cells have one

@@ -54,8 +54,9 @@ class LogSet {
 
   private:
     // There are two ids for each prefix of a given log: one for the prefix, and one for its unknown continuations.
-    static constexpr std::size_t kMaxLogIds = 2 * (raft::kMaxNodes * kMaxEntries + 2); // see ShortLogs
-    std::array<std::uint64_t, (kMaxLogIds + 63) / 64> words_{};                        // one bit for each id
+    // Beyond the typed entries, there is the empty log, and one entry that ShortLogs keeps or caveats_of() appends.
+    static constexpr std::size_t kMaxLogIds = 2 * (raft::kMaxNodes * kMaxEntries + 2);
+    std::array<std::uint64_t, (kMaxLogIds + 63) / 64> words_{}; // one bit for each id
 };
 
 // Holds every prefix of the given logs; these are the visible logs. Each has a hidden log as a child, which stands for
@@ -426,7 +427,8 @@ Obstacle obstacle_of_elections(const Logs& logs, const LogTree& tree, std::size_
     return elected_count == known.size() ? Obstacle() : obstacle_of_election(logs, tree, known[elected_count]);
 }
 
-// Logs that are short enough for the search. Of their common first entries of term 1, one is as good as many.
+// Logs that are short enough for the search. Longer ones begin with common entries of term 1 (see possibility_of),
+// and the answer does not depend on how many of those there are.
 class ShortLogs {
   public:
     explicit ShortLogs(Logs logs) : logs_(std::move(logs)) {
@@ -463,7 +465,12 @@ class ShortLogs {
 
 std::string comparable_command(const std::string& command) {
     std::string text = file::normalize_name(command);
-    std::erase_if(text, [](char c) { return std::string_view(" ,.:=<-()[]{}").find(c) != std::string_view::npos; });
+    if (text.starts_with("set ")) text.erase(0, 4);
+    // "x<-1", "x := 1" and "x=1" become equal.
+    std::ranges::replace_if(
+        text, [](char c) { return c == '<' || c == ':'; }, '=');
+    std::erase_if(text, [](char c) { return std::string_view(" ,-()[]{}").find(c) != std::string_view::npos; });
+    text.erase(std::unique(text.begin(), text.end(), [](char a, char b) { return a == '=' && b == '='; }), text.end());
     return text;
 }
 
@@ -502,7 +509,13 @@ std::optional<Obstacle> obstacle_of_commands(const TypedLogs& typed) {
                 const bool differ =
                     comparable_command(typed.commands[a][i]) != comparable_command(typed.commands[b][i]);
                 if (differ && term == typed.logs[b].terms[position])
-                    return Obstacle{Obstacle::Kind::TwoCommands, a, b, position + 1, term};
+                    return Obstacle{Obstacle::Kind::TwoCommands,
+                                    a,
+                                    b,
+                                    position + 1,
+                                    term,
+                                    {},
+                                    {typed.commands[a][i], typed.commands[b][i]}};
             }
         }
     }
@@ -540,8 +553,7 @@ Caveats caveats_of(const Logs& logs, const Possibility& possibility) {
 
     // A node that still leads its current term can append an entry of that term.
     for (NodeId node = 0; node < logs.size(); ++node) {
-        if (logs[node].current_term.value_or(0) == 0 || logs[node].is_down || logs[node].terms.size() == kMaxEntries)
-            continue;
+        if (logs[node].current_term.value_or(0) == 0 || logs[node].is_down) continue;
         Logs appended = logs;
         appended[node].terms.push_back(*logs[node].current_term);
         if (plain_obstacle(appended) || safe_entry_count(appended) >= safe_entry_count(logs)) continue;

@@ -31,6 +31,7 @@ struct Obstacle {
     Term term = 0;
     // For NoElection: nodes whose entries of earlier terms are more up to date. The other nodes are not a majority.
     raft::NodeSet refusers = {};
+    Commands commands = {}; // For TwoCommands: those of `node` and `other`, as they were read.
 };
 
 // Holds a run or an obstacle, or neither if the search gave up.

@@ -89,6 +89,8 @@ TEST(TypedForms, keep_indexes_that_begin_after_1) {
     EXPECT_EQ(read.logs, (Logs{{{1, 1, 2, 2}}, {{1, 1}}}));
     EXPECT_EQ(read.assumed_entries, 2U);
     EXPECT_TRUE(read.ignored.empty());
+    EXPECT_TRUE(typed("index 0 1\nS1: 1 2").is_renumbered);
+    EXPECT_FALSE(typed("index 0 1\nS1: 0 2").is_renumbered);
     EXPECT_EQ(typed("index 19 20\n2 2").logs[0].terms.size(), kMaxEntries);
     EXPECT_EQ(std::get<LogsProblem>(read_typed_logs("index 7 8 9\nS1: 2 - 3")).word, "8");
 }
@@ -128,8 +130,8 @@ TEST(TypedForms, say_how_they_have_read_a_row_that_counts_up) {
 }
 
 TEST(TypedForms, have_a_node_down_only_if_they_plainly_say_so) {
-    for (const char* text :
-         {"S1: 1 (crashed)", "S1 (down): 1", "S1: 1 # is offline", "1 (dead)", "S1 crashed: 1", "S1: 1（宕机）"})
+    for (const char* text : {"S1: 1 (crashed)", "S1 (down): 1", "S1: 1 # is offline", "1 (dead)", "S1 crashed: 1",
+                             "S1: 1\nS2: 1\nS1 and S2 are down", "S1: 1（宕机）"})
         EXPECT_TRUE(typed(text).logs[0].is_down) << text;
     for (const char* text : {"S1: 1 (not crashed)", "S1: 1 (stepped down)", "S1: 1 # crashed and restarted"}) {
         EXPECT_FALSE(typed(text).logs[0].is_down) << text;
@@ -138,8 +140,8 @@ TEST(TypedForms, have_a_node_down_only_if_they_plainly_say_so) {
 }
 
 TEST(TypedForms, have_their_commands_compared_in_every_notation) {
-    for (const char* text : {"1 x←1\n1 x←2", "1 add x\n1 mov x", "1:x\n1:y", "1:101\n1:102",
-                             "S1 [{Term:1 Command:5}]\nS2 [{Term:1 Command:6}]"})
+    for (const char* text : {"1 x←1\n1 x←2", "1 add x\n1 mov x", "S1: 1:x 1:y\nS2: 1:y", "1 x1=2\n1 x=12",
+                             "S1: 1:101 1:103\nS2: 1:102", "S1 [{Term:1 Command:5}]\nS2 [{Term:1 Command:6}]"})
         EXPECT_TRUE(obstacle_of_commands(typed(text))) << text;
     for (const char* text :
          {"1 x←1\n1 X = 1", "1 x←1\n2 x←2", "1:1 2:1\n1:1", "1 (committed) 1 (committed)\n1 (uncommitted)"})

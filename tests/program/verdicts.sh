@@ -13,7 +13,7 @@ expect 0 explain safe-entry-lost.json --at 18 --why-not safe --node A --entry 1
 has .out "Entry 1 of term 1. Any node"
 has .out "C could first append an entry as the leader of term 2"
 expect 0 logs "1 @3" "1 @3" "- @2"
-has .out "cluster of 3, in which all nodes have just restarted and no message is in flight"
+has .out "cluster of 3, in which all running nodes have just restarted and no message is in flight"
 has .out "if C still led term 2"
 expect 0 logs "2 3 4" "2 5" "2 5"
 has .out "Entry 2 of term 5 is safe"

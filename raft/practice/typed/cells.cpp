@@ -63,7 +63,7 @@ std::size_t read_field(Tokens rest, Cell& cell) {
     if (first.gap == Gap::None && !cell.numbers.empty() && is_node_name(first) && first.text.size() > 1) return 0;
     cell.command = rest.first(is_assignment ? 3 : 1);
     // A word such as "committed" says what a node knows about the entry, and may differ between its copies.
-    if (!first.is("committed uncommitted applied")) add_to_command(cell, text_of(cell.command));
+    if (!first.is("committed uncommitted applied stale")) add_to_command(cell, text_of(cell.command));
     return cell.command.size();
 }
 

@@ -1,6 +1,7 @@
 #include "raft/practice/typed/rows.h"
 
 #include <algorithm>
+#include <array>
 #include <cstdlib>
 #include <set>
 #include <utility>
@@ -18,12 +19,14 @@ using Rows = std::vector<TypedRow>;
 
 // Each list holds alternatives that spaces separate, as Token::is expects.
 constexpr std::string_view kNodeWords = "server node peer replica member machine process 节点 服务器";
-constexpr std::string_view kRoleWords = "leader follower candidate 领导者 领导人 跟随者 候选人";
+constexpr std::string_view kRoleWords =
+    "leader follower candidate primary backup master standby 领导者 领导人 跟随者 候选人";
 constexpr std::string_view kLeaderWords = "leader leader's 领导者 领导人 新领导者";
 constexpr std::string_view kPresentWords = "the new current";
 constexpr std::string_view kPastWords = "old former previous stale deposed ex";
 constexpr std::string_view kDownWords =
-    "down crashed offline dead failed stopped killed 宕机 崩溃 已宕机 已崩溃 故障 离线";
+    "down crashed offline dead failed stopped killed 宕机 崩溃 已宕机 已崩溃 故障 离线 ✗ ✘ ❌ †";
+constexpr std::string_view kSentenceWords = "and is are was has have";
 constexpr std::string_view kLogWords = "log logs terms entries 日志";
 constexpr std::string_view kIndexWords = "index indexes indices idx logindex slot position entry 索引 日志索引 下标";
 constexpr std::string_view kCurrentTermWords = "@ currentterm current_term 当前任期";
@@ -215,7 +218,8 @@ void take_ending(TypedRow& row, const CellStyle& style) {
         const bool is_trailing_label =
             row.label.empty() && is_node_name(first) && first.text.size() > 1 && !prefixed_term(first);
         const bool is_name = first.is(kRoleWords) || first.is(kLogWords) || first.is(kIndexWords) || is_trailing_label;
-        const bool is_text = at > 0 && first.gap != Gap::None && (is_aside || is_name) && count_of(rest, Number) == 0;
+        const bool is_set_apart = first.gap != Gap::None || peek(rest, 1).is(kDownWords);
+        const bool is_text = at > 0 && is_set_apart && (is_aside || is_name) && count_of(rest, Number) == 0;
         if (!is_comment && !is_text) continue;
         if (is_text && row.label.empty() && !peek(rest, 1).is(kDownWords)) {
             row.is_list_item = is_aside;
@@ -463,6 +467,8 @@ bool has_label_of_node(const TypedRow& row, std::span<const TypedRow> others) {
         return true;
     const std::string label = text_of(row.label);
     const bool is_letter = label.size() == 1 && row.label[0].is(Word) && !row.is_list_item;
+    if (row.is_list_item && label.size() > 1 && row.tokens[1].is("."))
+        return is_node_name(row.label[0]); // unlike "Nr."
     if (!is_letter) return names_node(row);
     return row.label[0].is("a f") || std::ranges::any_of(others, [&](const TypedRow& other) {
                const std::string other_label = text_of(other.label);
@@ -470,8 +476,8 @@ bool has_label_of_node(const TypedRow& row, std::span<const TypedRow> others) {
            });
 }
 
-// Finds a row of indexes whose heading is no known word. It counts up, spans all logs, and is the only row that is not
-// labelled like a node. That is a guess, so the table records it, and also a row that only just fails the test.
+// Finds a row of indexes whose heading is no known word. It counts up, spans all logs, and has at least two further
+// signs. That is a guess, so the table records it, and also a row that only just fails the test.
 void find_indexes_by_shape(TypedTable& table, bool is_top) {
     Rows& rows = table.logs;
     if (rows.size() < 2 || !table.indexes.empty()) return;
@@ -483,24 +489,61 @@ void find_indexes_by_shape(TypedTable& table, bool is_top) {
     const bool is_unlike_logs = begins_unlike(row, others);
     if (row.label.empty() && !(is_top && is_unlike_logs)) return;
 
-    const bool is_header = !row.label.empty() && spans_all(row, others) && std::ranges::all_of(others, names_node) &&
-                           (looks_like_header || is_unlike_logs);
+    const auto signs = std::ranges::count(
+        std::array{looks_like_header, is_unlike_logs, std::ranges::all_of(others, names_node)}, true);
+    const bool is_header = !row.label.empty() && spans_all(row, others) && signs >= 2;
     if (is_header || !table.doubtful_row) table.doubtful_row = DoubtfulRow{text_of(row.tokens), is_header};
     if (!is_header) return;
     table.indexes = row.cells;
     rows.erase(is_top ? rows.begin() : rows.end() - 1);
 }
 
+// Takes out sentences such as "S4 and S5 are down", if they name only nodes that have a row.
+void take_crash_sentences(Rows& rows) {
+    for (auto sentence = rows.begin(); sentence != rows.end();) {
+        std::vector<TypedRow*> named;
+        for (TypedRow& row : rows) {
+            const bool has_name = &row != &*sentence && row.label.size() == 1 && row.label[0].is(Word);
+            if (has_name && count_of(sentence->tokens, file::normalize_name(row.label[0].text)) == 1)
+                named.push_back(&row);
+        }
+        const Tokens words = sentence->tokens;
+        const std::size_t understood = named.size() + count_of(words, kDownWords) + count_of(words, kSentenceWords);
+        if (named.empty() || count_of(words, kDownWords) == 0 ||
+            understood != count_of(words, Word) + count_of(words, Number)) {
+            ++sentence;
+            continue;
+        }
+        for (TypedRow* row : named)
+            row->is_down = true;
+        sentence = rows.erase(sentence);
+    }
+}
+
+// Returns whether the terms begin again after a wide gap, as in "1 2      1 2 3".
+bool has_logs_side_by_side(Tokens cells) {
+    if (cells.empty() || count_of(cells, Number) != cells.size()) return false;
+    const Tokens rest = cells.subspan(1);
+    if (std::ranges::count(rest, Gap::Wide, &Token::gap) != 1 || std::ranges::count(rest, Gap::Space, &Token::gap) == 0)
+        return false;
+    const auto second = std::ranges::find(rest, Gap::Wide, &Token::gap);
+    const Token& before = cells[static_cast<std::size_t>(second - rest.begin())];
+    constexpr std::size_t kMinGap = 3; // fewer spaces may only align a term with one of two digits
+    return second->text == cells[0].text && second->column >= before.column + before.text.size() + kMinGap;
+}
+
 // Returns a problem if a row among the logs is not the log of one node.
 std::optional<LogsProblem> find_other_meaning(const TypedRow& row, std::size_t number) {
     using ProblemKind = LogsProblem::Kind;
-    if (names_several_nodes(row.label)) return LogsProblem{ProblemKind::SeveralLogs, number, text_of(row.tokens)};
+    if (names_several_nodes(row.label) || has_logs_side_by_side(row.cells))
+        return LogsProblem{ProblemKind::SeveralLogs, number, text_of(row.tokens)};
     if (count_of(row.label, kIndexWords) + count_of(row.label, kStateWords) > 0)
         return LogsProblem{ProblemKind::NotATerm, number, text_of(row.label)};
     if (!row.cells.empty() || row.has_colon || count_of(row.tokens, "@") > 0) return std::nullopt;
     // A bare label is an empty log. But "leader for term 8" and "currentTerm = 4" are about another row.
     const bool is_label = names_node(row) || row.label.size() == 1;
-    const bool is_about_other_row = row.current_term && peek(row.label, 0).is(kRoleWords);
+    const bool is_about_other_row =
+        (row.current_term && peek(row.label, 0).is(kRoleWords)) || count_of(row.label, kSentenceWords) > 0;
     if (is_label && !is_about_other_row) return std::nullopt;
     return LogsProblem{ProblemKind::NotATerm, number, text_of(row.tokens)};
 }
@@ -521,6 +564,7 @@ std::variant<TypedTable, LogsProblem> table_of(const std::vector<std::vector<Tok
     TypedTable table;
     for (const std::vector<Token>& row : rows)
         table.logs.push_back(divide(row, style, all_have_dashes));
+    take_crash_sentences(table.logs);
     for (const bool is_top : {false, true}) {
         if (const auto problem = skip_margin(table, is_top)) return *problem;
     }
