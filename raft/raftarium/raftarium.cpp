@@ -56,7 +56,7 @@ std::vector<Violation> list_violations(const CheckedRun& run) {
         add(check::kNotLinearizable, wrong->at, raft::kNobody, describe(*wrong));
     if (all.empty() && run.step_failure) {
         const check::Finding finding = check::finding_of(*run.step_failure);
-        add(finding.failure_id, finding.at, finding.node, describe(finding));
+        add(finding.failure_id, finding.at, finding.node, describe(finding, names_in_reports(run.world)));
     }
     std::ranges::stable_sort(all, {}, &Violation::at_ms);
     return all;

@@ -70,8 +70,8 @@ void draw_name_row(const StageCanvas& canvas, const NodeSymbol& node, Point at, 
     const sim::NodeNames& names = canvas.world.config.names;
     const float star_width = is_leader ? 0.88F : 0; // relative to the size
     const auto fitting_size = [&](const std::string& text) {
-        return std::min(
-            size, chord_at(canvas, node.node, at.y, 0.6F * size) / (text_width(text, 1, Weight::Bold) + star_width));
+        return std::min(size,
+                        chord_at(canvas, node.node, at.y, size) / (text_width(text, 1, Weight::Bold) + star_width));
     };
     std::string name = names.of(node.node);
     if (fitting_size(name) < small_text_size(canvas)) name = names.brief(node.node);
@@ -137,7 +137,7 @@ void draw_value_row(const StageCanvas& canvas, raft::NodeId node, Point at, floa
 
     // First the number and then its caption are shortened step by step, until they fit.
     const float max_width = chord_at(canvas, node, at.y, size);
-    const float min_size = std::min(size, small_text_size(canvas));
+    const float min_size = std::min(0.9F * size, small_text_size(canvas));
     std::string digits = short_number(server.node.machine.value);
     const auto digits_width = [&] { return text_width(digits, crisp_size(size), Weight::Bold); };
     if (digits_width() > max_width) size = min_size;

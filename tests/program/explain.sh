@@ -28,7 +28,7 @@ expect 0 explain "$file" --at 1450 --why-not answered --client 1
 refused "--why-not: refers to something that does not exist" explain "$file" --at 1450 --why-not committed --entry 9
 refused "--why-not: asks about a message that is not in flight" explain "$file" --at 1450 --why-not arrived --message 1
 refused "--node: is not in this cluster" explain "$file" --at 1450 --why-not leader --node F
-refused '--node: "b" is not understood' explain "$file" --at 1450 --node b
+refused '--node: is "z", expected a node' explain "$file" --at 1450 --node z
 refused '--why-not: "rich" is not understood, expected one of committed' explain "$file" --at 1450 --why-not rich
 refused "command line: " explain "$file"
 finish

@@ -39,7 +39,7 @@ std::string name_in_trace(const sim::World& world, raft::NodeId node, const sim:
     const std::string label(sim::Capabilities(world).label(node));
     std::string full = name;
     if (!label.empty()) full = label.ends_with(name) ? label : label + " (" + name + ')';
-    return full == names.of(node) ? "" : full;
+    return full == names.of(node) || 'S' + full == names.of(node) ? "" : full;
 }
 
 std::string trace_names_text(const sim::World& world, const render::Catalog& catalog) {

@@ -232,7 +232,7 @@ void RunScreen::tick(const Style& style, double seconds) {
     send_held_requests();
     view_state_.seeking_for = session.progress() ? view_state_.seeking_for + seconds : 0;
 
-    // Since the style was made, a lesson may have moved on to a cluster with other names.
+    // The style's catalog is outdated if a lesson has just moved on to a cluster with other names.
     update_panel_data(style.touch_size > 0 ? named_language().touch_catalog : catalog());
     dismiss_outdated_refusal();
 }

@@ -48,6 +48,8 @@ sim::NodeNames closest_names(std::span<const std::string> labels) {
             name = sim::NodeNames(labels).brief(node);
         } else if (is_same_name(label, "leader") || label == "领导者") {
             name = "L";
+        } else if (node_named(label, raft::kMaxNodes) == node) {
+            name = raft::name_of(node); // in a sentence, "a" would be hard to read
         } else if (problem) {
             name = '(' + label + ')';
         }

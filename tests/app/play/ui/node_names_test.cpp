@@ -24,7 +24,8 @@ bool misnames_node(std::string_view text, const render::Catalog& catalog) {
     while (!text.empty()) {
         const std::string_view word(text.begin(), std::ranges::find_if_not(text, is_in_word));
         text.remove_prefix(std::max<std::size_t>(word.size(), 1));
-        if (word.empty() || word == "ADD" || (word == "A" && catalog.has_article_before(text))) continue;
+        if (word.empty() || word == "ADD" || word == "ID" || (word == "A" && catalog.has_article_before(text)))
+            continue;
         if (word.find_first_not_of("ABCDEFGHI") == std::string_view::npos) return true;
         if (word.size() == 2 && word[0] == 'N' && word[1] <= '9') return true;
     }
