@@ -1,6 +1,7 @@
 #include "app/practice/setup_editor.h"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 #include "app/framework/text/languages.h"
@@ -58,8 +59,11 @@ const practice::PlayedRun* SetupEditor::run(LogsRun which) const {
 }
 
 void SetupEditor::edit(SetupForm form) {
-    if (form.nodes != form_.nodes || form.node_count != form_.node_count ||
-        form.assumed_entries != form_.assumed_entries) {
+    const auto from_text = [](const NodeForm& node) { return std::tie(node.name, node.log, node.term, node.is_up); };
+    const bool matches_text = form.node_count == form_.node_count && form.assumed_entries == form_.assumed_entries &&
+                              std::ranges::equal(form.nodes, form_.nodes, {}, from_text, from_text);
+    form_before_text_.reset();
+    if (!matches_text) {
         text_.clear();
         text_problem_.reset();
         typed_ = {.assumed_entries = form.assumed_entries};
@@ -69,8 +73,10 @@ void SetupEditor::edit(SetupForm form) {
 }
 
 void SetupEditor::edit(std::string text) {
+    if (text_.empty()) form_before_text_ = form_;
     text_ = std::move(text);
     text_problem_.reset();
+    if (text_.empty() && form_before_text_) return edit(*form_before_text_);
     auto parsed = practice::read_typed_logs(text_);
     if (const auto* problem = std::get_if<practice::LogsProblem>(&parsed)) {
         if (problem->kind != practice::LogsProblem::Kind::NoLog) text_problem_ = *problem;

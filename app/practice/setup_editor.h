@@ -67,7 +67,7 @@ class SetupEditor {
     const practice::PlayedRun* run(LogsRun which) const;
 
     void edit(SetupForm form);
-    // An empty text changes no node.
+    // Emptying the text brings back the nodes that it has replaced.
     void edit(std::string text);
     void select(const TypedEntry& entry);
     void select(const RepairNodes& nodes);
@@ -85,6 +85,7 @@ class SetupEditor {
     std::string text_;
     std::optional<practice::LogsProblem> text_problem_;
     practice::TypedLogs typed_; // from `text_`
+    std::optional<SetupForm> form_before_text_;
     Setup setup_;
     sim::World preview_;
     std::optional<sim::DiskProblem> vote_problem_;

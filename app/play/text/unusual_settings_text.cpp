@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <iterator>
+#include <set>
 
 #include "app/framework/text/short_text.h"
 #include "app/play/text/flaw_text.h"
@@ -53,7 +54,10 @@ std::vector<DirectedLink> links_where(const sim::World& world, Predicate predica
 // "B → C", "B → C, C → B", "5 links".
 std::string link_names(const std::vector<DirectedLink>& links, const Catalog& catalog) {
     if (links.size() > kMaxNamedLinks) {
-        return catalog.fill("conditions.links", {{"count", std::to_string(links.size())}});
+        std::set<std::pair<raft::NodeId, raft::NodeId>> pairs; // both directions are one line on the stage
+        for (const DirectedLink& link : links)
+            pairs.emplace(std::minmax(link.from, link.to));
+        return catalog.fill("conditions.links", {{"count", std::to_string(pairs.size())}});
     }
     return raft::join(links, ", ", [&](const DirectedLink& link) {
         return node_name(link.from, catalog) + " → " + node_name(link.to, catalog);

@@ -300,8 +300,8 @@ void SetupFields::draw_entries(raft::NodeId node, const practice::Terms& terms, 
 void SetupFields::draw_vote_field(raft::NodeId node) {
     std::optional<raft::NodeId>& vote = form_.nodes[node].vote;
     const std::vector<raft::Disk>& disks = editor_.setup().scenario.config.disks;
-    const raft::NodeId shown = vote.value_or(node < disks.size() ? disks[node].voted_for : raft::kNobody);
-    const std::string preview = shown == raft::kNobody ? "–" : style_.catalog.names().brief(shown);
+    const raft::NodeId effective = vote.value_or(node < disks.size() ? disks[node].voted_for : raft::kNobody);
+    const std::string preview = effective == raft::kNobody ? "–" : style_.catalog.names().brief(effective);
     const std::string id = node_field_id("vote", node);
     const ImGuiID item = ImGui::GetID(id.c_str());
     const QuietFrame frame(style_, editor_.vote_problem() && editor_.vote_problem()->node == node);

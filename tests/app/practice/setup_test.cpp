@@ -161,6 +161,14 @@ TEST_F(SetupPage, shows_how_a_clicked_entry_that_conflicts_with_a_safe_one_is_lo
     EXPECT_TRUE(ui.exists("exam.play_loss"));
 }
 
+TEST_F(SetupPage, brings_back_its_rows_when_a_text_is_deleted_again) {
+    fill_field(ui, "log_C", "1 4");
+    ui.click("paste_text");
+    ui.type("7");
+    ui.key(ImGuiKey_Backspace);
+    EXPECT_EQ(practice::write_logs(editor().logs()), "-\n-\n1 4\n-\n-");
+}
+
 TEST_F(SetupPage, opens_from_new_cluster_with_its_size) {
     ui.apply(app::ShowDialog{app::Dialog::NewCluster});
     ui.choose({"nodes_7", "set_up"});

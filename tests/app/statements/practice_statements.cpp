@@ -478,7 +478,8 @@ const Registration kPractice([](Registry& registry) {
                             "exam.too_many_entries", "practice.count", "practice.done", "quiz.score", "quiz.wrong",
                             "marks.files", "teacher.ready"});
     registry.general_texts({"exam.repeated_label", "exam.commands_read", "exam.read_as_indexes", "exam.read_as_log",
-                            "situation.*", "situation.bad_time", "situation.problem_at", "situation.renamed"});
+                            "situation.*", "situation.bad_time", "situation.type_time", "situation.problem_at",
+                            "situation.renamed"});
     // About hand-ins and marks, not about a cluster.
     registry.general_texts({"marks.assignment_unsaved",
                             "marks.task_changed",

@@ -94,9 +94,13 @@ void duration_menu(const Style& style, const sim::World& world, const OwnDuratio
     {
         const CompactRows compact;
         std::string text; // Dear ImGui keeps it while the user types
-        ImGui::SetNextItemWidth(12 * style.em);
-        const bool is_entered = ImGui::InputTextWithHint("###duration", render::milliseconds(duration.current).c_str(),
-                                                         &text, ImGuiInputTextFlags_EnterReturnsTrue);
+        ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, 1);
+        const std::string hint =
+            style.catalog.fill("situation.type_time", {{"time", render::milliseconds(duration.current)}});
+        ImGui::SetNextItemWidth(13 * style.em);
+        const bool is_entered =
+            ImGui::InputTextWithHint("###duration", hint.c_str(), &text, ImGuiInputTextFlags_EnterReturnsTrue);
+        ImGui::PopStyleVar();
         describe_field(text, duration.label.substr(0, duration.label.find("###")));
         if (is_entered) {
             if (const auto range = parse_duration(text, duration.min)) {

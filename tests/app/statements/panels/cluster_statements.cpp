@@ -50,17 +50,19 @@ bool names_links(const Seen& seen, const std::vector<std::pair<std::string, std:
                  const std::string& usual, const std::string& said) {
     std::vector<std::string> names;
     std::multiset<std::string> values;
+    std::set<std::set<char>> pairs;
     for (const auto& [name, value] : links) {
         if (value == usual) continue;
         names.push_back(name);
         values.insert(value);
+        pairs.insert(std::set{name.front(), name.back()});
     }
     if (values.empty()) return false;
     const bool values_differ = *values.begin() != *values.rbegin();
     const bool values_fit = said.empty() ? values_differ : values.count(said) == values.size();
     if (!values_fit) return false;
     return seen.said.text("links") == raft::join(names, ", ") ||
-           seen.said.phrase("links").number("count") == values.size();
+           seen.said.phrase("links").number("count") == pairs.size();
 }
 
 // A vote takes two messages and two disk writes, one by the candidate and one by the voter.
