@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/play/lesson/lesson_builder.h"
+#include "app/play/text/caption_text.h"
 #include "app/practice/practice_text.h"
 #include "app/practice/quiz_text.h"
 #include "raft/explore/story.h"
@@ -46,6 +47,21 @@ std::string_view played_run_title_key(practice::Quiz::Kind kind) {
     }
 }
 
+// Stops at the election, and at each prevLogIndex that the follower rejects.
+void add_repair_steps(LessonBuilder& builder, const history::History& history) {
+    for (const history::RecordedEvent event : history.events(0, history.known_until())) {
+        if (!event.record.is(raft::NodeEventKind::BecomesLeader) &&
+            !event.record.is(raft::NodeEventKind::RejectsEntries))
+            continue;
+        const auto text = [&](const Catalog& catalog) {
+            Caption caption = caption_of_event(history, event, catalog);
+            append_sentence(caption.text, caption.note, catalog);
+            return caption.text;
+        };
+        builder.add_step(builder.texts(text), event.record.at, kMoveSpeed);
+    }
+}
+
 } // namespace
 
 lesson::CompiledLesson played_run_lesson(const practice::PlayedRun& run, std::string_view title_key,
@@ -59,13 +75,15 @@ lesson::CompiledLesson played_run_lesson(const practice::PlayedRun& run, std::st
     builder.add_step(
         builder.texts_of(run.scenario.config.disks.empty() ? "exam.starts_empty" : "exam.starts_with_logs"),
         story.begin, kMoveSpeed);
+    const bool is_repair = title_key == played_run_title_key(practice::Quiz::Kind::Repair);
+    if (is_repair) add_repair_steps(builder, story.run.history(0));
     sim::Time now = story.begin;
     for (std::size_t i = 0; i < story.step_ends.size(); ++i) {
         const sim::Time duration = story.step_ends[i] - now;
         now = story.step_ends[i];
         const auto text = [&](const Catalog& catalog) { return played_run_texts(run, catalog)[i]; };
         const auto speed = std::max(kMoveSpeed, duration / sim::kMillisecond / kSecondsPerStep);
-        builder.add_step(builder.texts(text), now, speed);
+        builder.add_step(is_repair ? builder.texts_of("exam.repair_succeeds") : builder.texts(text), now, speed);
     }
     if (has_stale_leader(story.run.history(0).newest_world()))
         builder.add_step(builder.texts_of("exam.stale_leader"), now, kMoveSpeed);

@@ -8,8 +8,8 @@
 
 namespace app {
 
-// Shows the run with a step for each leader, in the log view. The last step has the `ending`, which answers the
-// question that the run was played for.
+// Shows the run with a step for each leader or rejection, in the log view. The last step has the `ending`, which
+// answers the question that the run was played for.
 lesson::CompiledLesson played_run_lesson(const practice::PlayedRun& run, std::string_view title_key,
                                          const lesson::Texts& ending, const Languages& languages);
 

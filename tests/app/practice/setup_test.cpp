@@ -72,6 +72,8 @@ TEST_F(SetupPage, repairs_a_log_as_figure_2_does) {
     EXPECT_THAT(answer_to("repair"), HasSubstr("(b) rejects the AppendEntries with prevLogIndex 5, 4, 3,"));
     ui.click("exam.play_repair");
     EXPECT_EQ(ui.world().config.names.of(1), "(b)");
+    const auto is_rejection = [](const lesson::Step& step) { return step.text.in("en").starts_with("(b) rejects"); };
+    EXPECT_EQ(std::ranges::count_if(ui.program().lesson()->lesson().lesson.chapters[0].steps, is_rejection), 3);
 }
 
 TEST_F(SetupPage, folds_its_answers_and_plays_their_runs) {
