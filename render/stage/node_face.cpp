@@ -75,7 +75,10 @@ void draw_name_row(const StageCanvas& canvas, const NodeSymbol& node, Point at, 
     };
     std::string name = names.of(node.node);
     if (fitting_size(name) < small_text_size(canvas)) name = names.brief(node.node);
-    if (name.size() > 1) size = fitting_size(name);
+    if (name.size() > 1) {
+        size = fitting_size(name);
+        at.y -= 0.08F * size; // a parenthesis reaches below the baseline
+    }
     write_centered(canvas.scene, at - Point{star_width * size / 2, 0}, name,
                    {size, Weight::Bold, Align::Center, is_leader ? canvas.theme.leader_text : canvas.theme.text});
     if (!is_leader) return;

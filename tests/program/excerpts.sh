@@ -22,9 +22,9 @@ has .out "a lease may not have expired"
 why_no_vote '4d'
 has .out "The trace does not report why."
 
-for change in "10000 AB" "20000 AB, with the learner D" "30000 ABD"; do
+for change in "10000 S1 S2" "20000 S1 S2, with the learner S4" "30000 S1 S2 S4"; do
     expect 0 explain etcd-remove-then-learner.log --at "${change%% *}"
-    grep -qx "A uses the configuration ${change#* }" .out || fail "no change at $change: $(cat .out)"
+    grep -qx "S1 uses the configuration ${change#* }" .out || fail "no change at $change: $(cat .out)"
     has .out "05-04 09:00:${change:0:2}.000"
 done
 
@@ -39,13 +39,13 @@ for outage in shuts-down:stopped killed:silent; do
     has .out "B  leader"
 done
 expect 0 explain "$source/tests/file/traces/etcd-json" --at 6000 --why-not some_leader
-has .out "Because D, which led term 2, is silent."
-has .out "D = m2 (9ae759b6c489c5b1)"
+has .out "Because m2, which led term 2, is silent."
+has .out "m2 = 9ae759b6c489c5b1"
 expect 0 explain "$source/tests/file/traces/etcd-json" --at 6501
-has .out "23:03:00.694  D falls silent"
+has .out "23:03:00.694  m2 falls silent"
 # B asks for pre-votes in term 6, so it is no obstacle that A is in that term too.
 expect 0 explain "$source/tests/file/traces/etcd-json" --at 42706 --why-not some_leader
-has .out "B has only its own pre-vote"
+has .out "m3 has only its own pre-vote"
 ! grep -q "already in term" .out || fail "a pre-vote is said to fail because of the voter's term"
 
 # A trace without commands.
@@ -60,7 +60,7 @@ has .out "A committed a command from term 1 as entry 1."
 
 # The log of a single member.
 expect 0 explain etcd-members-before-term.log --at 1
-has .out "A uses the configuration A, with the learner B"
+has .out "a1 uses the configuration a1, with the learner b2"
 expect 0 run etcd-one-follower.log
 has .out "B  no data    led term 4, as A reports"
 has .out "C  leader     term 5, as A reports"
@@ -68,8 +68,8 @@ has .out "too little data for election_safety"
 expect 0 shot etcd-one-follower.log --at 20 --out follower.svg
 has follower.svg "Reported leader"
 expect 0 explain etcd-lone-survivor.log --at 2000 --why-not some_leader
-has .out "Because A has only its own pre-vote"
-has .out "B and C have not replied"
+has .out "Because a1 has only its own pre-vote"
+has .out "b2 and c3 have not replied"
 expect 1 check etcd-lost-entries-panic.log
 has .out "node A): it has lost entries that it acknowledged"
 expect 1 run etcd-lost-entries-panic.log

@@ -38,7 +38,7 @@ std::string name_in_trace(const sim::World& world, raft::NodeId node, const sim:
     const std::string name = file::printable(sim::Capabilities(world).original_name(node));
     const std::string label(sim::Capabilities(world).label(node));
     std::string full = name;
-    if (!label.empty()) full = label.ends_with(name) ? label : label + " (" + name + ')';
+    if (!label.empty() && label != names.of(node)) full = label.ends_with(name) ? label : label + " (" + name + ')';
     return full == names.of(node) || 'S' + full == names.of(node) ? "" : full;
 }
 
