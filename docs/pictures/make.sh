@@ -234,7 +234,7 @@ picture_exam_logs() {
     xdotool type 'S1: 1 1 3 / S2: 1 1 / S3: 1 1 3 / S4: 1 1 2 / S5: 1 1 3 3 (down)'
     settle
     click 1200 77
-    click_and_leave 650 422
+    click_and_leave 650 418
     save
 }
 

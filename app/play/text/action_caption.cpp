@@ -18,6 +18,13 @@ using render::Catalog;
 
 std::vector<AppliedInput> inputs_of_action(const history::History& history, std::uint64_t first_input,
                                            const sim::World& world, const Catalog& catalog) {
+    // A set-up may begin with timeouts and latencies, at which a run does not stop.
+    const auto sets_timing = [](const history::Record& record) {
+        return record.is_input<sim::SetTiming>() || record.is_input<sim::Latency>();
+    };
+    while (history.event(first_input).record.is(history::Record::kSameAction) &&
+           sets_timing(history.event(first_input - 1).record))
+        --first_input;
     std::vector<AppliedInput> inputs;
     for (const auto& [page, record] : history::EventRange(history, first_input, world.events + 1)) {
         if (record.kind != history::Record::Kind::Input) continue;
@@ -149,6 +156,10 @@ Caption caption_of_action(const history::History& history, std::uint64_t first_i
 
     const Sentence sentence = input_group_sentences(inputs, world.node_count(), catalog).back();
     Caption caption{full_sentence(sentence.title, catalog), note_of_reason(sentence.detail, catalog)};
+    std::vector<sim::Input> group(inputs.size());
+    std::ranges::transform(inputs, group.begin(), &AppliedInput::input);
+    if (sim::input_group_of(group, world.node_count(), inputs.back().groups).kind == sim::InputGroup::Kind::SetUp)
+        return caption;
     const sim::Input& input = inputs.back().input;
     // The events of a prepared fault that ends with a crash only lead up to it.
     if (!effect.text.empty() && !std::holds_alternative<sim::Kill>(input)) {

@@ -100,6 +100,9 @@ void draw_logs_answer(const PageContext& context, const SetupEditor& editor, Log
     }
     if (question == LogsQuestion::Safe && editor.safe_entries()) draw_loss(context, editor);
     if (question == LogsQuestion::Repair) watch_button(context, editor, LogsRun::Repair, "exam.play_repair");
+}
+
+void draw_assumptions(const Style& style, const SetupEditor& editor) {
     std::string assumptions = assumptions_text(editor.logs(), editor.logs().size(), style.catalog);
     append_sentence(assumptions, style.text("situation.only_in_run"), style.catalog);
     prose(style, assumptions, style.theme.muted_text, kSmall);
@@ -109,7 +112,7 @@ void draw_logs_answer(const PageContext& context, const SetupEditor& editor, Log
 bool fold_button(const Style& style, std::string_view key, bool is_open) {
     const std::string label = std::string(style.text(key)) + (is_open ? " ▾###" : " ▸###") + std::string(key);
     const TextStyle text_style(style, is_stacked(style) ? kNormal : kTitle, render::Weight::SemiBold);
-    ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {0, row_padding_y(style, 0)});
+    ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {0, row_padding_y(style, 0.15F * style.em)});
     const bool is_pressed = flat_button(style, label.c_str());
     ImGui::PopStyleVar();
     name_item(style.text(key));
@@ -132,6 +135,7 @@ void draw_setup_answers(const PageContext& context, const SetupEditor& editor, S
         if (open == question) draw_logs_answer(context, editor, question);
         ImGui::EndGroup();
         if (open == question && reveals) ImGui::ScrollToItem(ImGuiScrollFlags_KeepVisibleEdgeY);
+        if (open == question) draw_assumptions(context.style, editor);
     }
 }
 

@@ -64,6 +64,9 @@ TEST_F(SetupPage, gives_no_vote_to_a_node_that_is_down_or_cut_off) {
                     "S1 can get the votes of S1, S2, S3 and S4. S3 can get the votes of S1, S2, S3 and S4. A node"));
     ui.choose({"cut_link", "up_D"});
     EXPECT_EQ(practice::electable_nodes(editor().logs()), raft::NodeSet{2});
+    fill_field(ui, "timeout_A", "100");
+    ui.click("exam.start");
+    EXPECT_EQ(ui.program().data().caption->text, "Set-up with 4 changes.");
 }
 
 TEST_F(SetupPage, repairs_a_log_as_figure_2_does) {
