@@ -33,7 +33,7 @@ std::string repair_ending(raft::NodeId leader, raft::NodeId follower, raft::Inde
 std::string electable_text(const practice::Logs& logs, const render::Catalog& catalog);
 // Which entries are safe, which will be lost, and how the next one can be. It runs the engine.
 std::string safe_text(const practice::Logs& logs, const practice::Caveats& caveats, const render::Catalog& catalog);
-// Only the first two of these. `safe` is the result of practice::safe_entries.
+// Says only which entries are safe and which will be lost. `safe` is the result of practice::safe_entries.
 std::string safe_entries_text(const practice::Logs& logs, const practice::Terms& safe, const practice::Caveats& caveats,
                               const render::Catalog& catalog);
 // "Yes" for an entry that can be lost, with its copies if a majority stores it.

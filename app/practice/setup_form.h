@@ -37,8 +37,8 @@ struct LinkForm {
 };
 
 struct SetupForm {
-    // Of the cluster's timing, what is still at its default changes to what questions usually assume: a fixed delay,
-    // and a leader that decrements nextIndex as in Figure 2.
+    // Replaces two defaults of the cluster by what questions usually assume: the latency is fixed, and a leader
+    // decrements nextIndex as in Figure 2.
     explicit SetupForm(Cluster cluster = {});
 
     Cluster base; // the settings that have no field

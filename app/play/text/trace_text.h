@@ -26,10 +26,10 @@ class LogClock {
     std::optional<sim::Time> start_;
 };
 
-// "m1 (6ac4abb069c510ed)". Empty if the trace knows the node only by the name that it has in `names`.
+// "etcd-1 (6ac4abb069c510ed)". Empty if the trace knows the node only by the name that it has in `names`.
 std::string name_in_trace(const sim::World& world, raft::NodeId node, const sim::NodeNames& names);
 
-// "A = m4 (128a7dedef703705), B = …". Empty if no node has another name.
+// "A = etcd-4 (128a7dedef703705), B = …". Empty if no node has another name.
 std::string trace_names_text(const sim::World& world, const render::Catalog& catalog);
 
 // Says when an imported trace violates a property, or seems to, and what the node did.

@@ -30,11 +30,8 @@ struct SetupView {
     bool shows_text = false;
     NodePair link{0, 1};
     bool is_editing_link = false;
-    enum class Focus : std::uint8_t {
-        None,
-        Text,
-        LinkDelay
-    } focus = Focus::None; // the field that is to get the keyboard
+    enum class Focus : std::uint8_t { None, Text, LinkDelay };
+    Focus focus = Focus::None; // the field that gets the keyboard in the next frame
 };
 
 } // namespace app
