@@ -313,9 +313,10 @@ class TablePainter {
             }
         }
         draw_node_symbol(scene, theme, row.node, name_in(row), center, radius_, symbol_width_);
-        if (canvas_.view.selected == target || canvas_.view.hovered == target)
+        if (canvas_.view.selected == target || canvas_.view.hovered == target) {
             scene.shapes.emplace_back(
                 Box{grown(box, 0.15F * radius_), 1.15F * radius_, kNone, {theme.text, 0.1F * em_}});
+        }
         scene.hits.push_back({.target = target, .a = center, .b = center, .rect = box});
         if (star_width_ > 0 && row.node.role == DisplayedRole::Leader)
             draw_star(scene, {table_.bounds.x + indent_ + 0.36F * star_width_, y}, 0.42F * em_, theme.leader);

@@ -38,10 +38,11 @@ std::string SetupEditor::reading_notes(const render::Catalog& catalog) const {
         const std::string& name = form_.nodes[node].name;
         if (name != typed_.labels[node]) renamed.push_back(name + " = “" + typed_.labels[node] + "”");
     }
-    if (!renamed.empty())
+    if (!renamed.empty()) {
         append_sentence(notes,
                         catalog.fill("situation.renamed", {{"names", raft::join(renamed, catalog.get("exam.comma"))}}),
                         catalog);
+    }
     if (is_leader_and_follower(typed_)) append_sentence(notes, catalog.get("situation.third_node"), catalog);
     return notes;
 }

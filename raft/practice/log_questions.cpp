@@ -19,7 +19,7 @@ bool has_conflicts(const Logs& logs) {
 }
 
 // Asks whether the logs can occur. A known obstacle proves that they cannot, which saves the search.
-std::optional<Quiz> possible_quiz(Logs logs, std::optional<Obstacle> known_obstacle = {}) {
+std::optional<Quiz> possible_quiz(Logs logs, const std::optional<Obstacle>& known_obstacle = {}) {
     // The question puts every node into the highest term of any entry. If later terms were allowed, their leaders could
     // overwrite entries without appending any, and nearly all logs could occur.
     const Term term = highest_term(logs);

@@ -7,8 +7,6 @@
 
 #include "raft/explore/tables.h"
 
-#include "raft/file/text/typed_text.h"
-
 namespace practice {
 RAFTARIUM_ABI_BEGIN
 namespace {
@@ -381,21 +379,6 @@ class LeaderSearch {
     std::size_t elected_count_ = 0;
 };
 
-std::optional<Obstacle> obstacle_between(const Logs& logs, NodeId a, NodeId b) {
-    const Terms& first = logs[a].terms;
-    const Terms& second = logs[b].terms;
-    const auto common = static_cast<std::size_t>(common_prefix_length(first, second));
-    for (std::size_t i = common; i < std::min(first.size(), second.size()); ++i) {
-        if (first[i] == second[i]) return Obstacle{Obstacle::Kind::LogMatching, a, b, i + 1, first[i]};
-    }
-    // After the fork, at most one of the logs can go on with any term.
-    for (const Term term : std::span(first).subspan(common)) {
-        if (std::ranges::count(std::span(second).subspan(common), term) > 0)
-            return Obstacle{Obstacle::Kind::TwoLeaders, a, b, 0, term};
-    }
-    return std::nullopt;
-}
-
 // Blames the election of this term. Each node is assumed to vote with its entries of earlier terms.
 Obstacle obstacle_of_election(const Logs& logs, const LogTree& tree, const LogTree::KnownTerm& known) {
     const auto has_term = [&](const LogRow& row) { return std::ranges::count(row.terms, known.term) > 0; };
@@ -421,7 +404,7 @@ Obstacle obstacle_of_election(const Logs& logs, const LogTree& tree, const LogTr
 Obstacle obstacle_of_elections(const Logs& logs, const LogTree& tree, std::size_t elected_count) {
     const std::vector<LogTree::KnownTerm>& known = tree.known_terms();
     for (auto term = known.rbegin(); term != known.rend(); ++term) {
-        const Obstacle obstacle = obstacle_of_election(logs, tree, *term);
+        Obstacle obstacle = obstacle_of_election(logs, tree, *term);
         if (!obstacle.refusers.empty()) return obstacle;
     }
     return elected_count == known.size() ? Obstacle() : obstacle_of_election(logs, tree, known[elected_count]);
@@ -435,9 +418,10 @@ class ShortLogs {
         for (const LogRow& row : logs_) {
             if (row.terms.size() > kMaxEntries + 1) omitted_ = std::max(omitted_, row.terms.size() - kMaxEntries - 1);
         }
-        for (LogRow& row : logs_)
+        for (LogRow& row : logs_) {
             row.terms.erase(row.terms.begin(),
                             row.terms.begin() + static_cast<std::ptrdiff_t>(std::min(omitted_, row.terms.size())));
+        }
     }
 
     const Logs& logs() const { return logs_; }
@@ -463,17 +447,6 @@ class ShortLogs {
     std::size_t omitted_ = 0;
 };
 
-std::string comparable_command(const std::string& command) {
-    std::string text = file::normalize_name(command);
-    if (text.starts_with("set ")) text.erase(0, 4);
-    // "x<-1", "x := 1" and "x=1" become equal.
-    std::ranges::replace_if(
-        text, [](char c) { return c == '<' || c == ':'; }, '=');
-    std::erase_if(text, [](char c) { return std::string_view(" ,-()[]{}").find(c) != std::string_view::npos; });
-    text.erase(std::unique(text.begin(), text.end(), [](char a, char b) { return a == '=' && b == '='; }), text.end());
-    return text;
-}
-
 bool ends_with(const PlayedRun& run, const Logs& logs) {
     return std::ranges::equal(run.logs, logs, [](const LogRow& played, const LogRow& given) {
         return played.terms == given.terms && (!given.current_term || played.current_term == given.current_term);
@@ -482,55 +455,16 @@ bool ends_with(const PlayedRun& run, const Logs& logs) {
 
 } // namespace
 
-std::optional<Obstacle> plain_obstacle(const Logs& logs) {
-    for (NodeId node = 0; node < logs.size(); ++node) {
-        const Terms& terms = logs[node].terms;
-        if (const auto drop = std::ranges::is_sorted_until(terms); drop != terms.end()) {
-            return Obstacle{Obstacle::Kind::TermsDecrease, node, node, static_cast<Index>(drop - terms.begin()) + 1,
-                            *drop};
-        }
-        if (!terms.empty() && logs[node].current_term.value_or(kMaxTerm) < terms.back())
-            return Obstacle{Obstacle::Kind::TermIsBehind, node, node, terms.size(), terms.back()};
-    }
-    for (NodeId b = 0; b < logs.size(); ++b) {
-        for (NodeId a = 0; a < b; ++a) {
-            if (const auto obstacle = obstacle_between(logs, a, b)) return obstacle;
-        }
-    }
-    return std::nullopt;
-}
-
-std::optional<Obstacle> obstacle_of_commands(const TypedLogs& typed) {
-    for (NodeId b = 0; b < typed.commands.size(); ++b) {
-        for (NodeId a = 0; a < b; ++a) {
-            for (std::size_t i = 0; i < std::min(typed.commands[a].size(), typed.commands[b].size()); ++i) {
-                const std::size_t position = static_cast<std::size_t>(typed.assumed_entries) + i;
-                const Term term = typed.logs[a].terms[position];
-                const bool differ =
-                    comparable_command(typed.commands[a][i]) != comparable_command(typed.commands[b][i]);
-                if (differ && term == typed.logs[b].terms[position])
-                    return Obstacle{Obstacle::Kind::TwoCommands,
-                                    a,
-                                    b,
-                                    position + 1,
-                                    term,
-                                    {},
-                                    {typed.commands[a][i], typed.commands[b][i]}};
-            }
-        }
-    }
-    return std::nullopt;
-}
-
 Possibility possibility_of(const Logs& logs, std::size_t effort) {
     Possibility possibility = detail::possibility_for_quiz(logs, effort);
     if (possibility.is_possible().has_value()) return possibility;
     const ShortLogs shortened(logs);
     const LogTree tree(shortened.logs());
     LeaderSearch search(shortened.logs(), tree, LeaderSearch::kUnlimited, effort / 3, /*limits_hidden_terms=*/true);
-    if (search.run() == LeaderSearch::Result::Impossible)
+    if (search.run() == LeaderSearch::Result::Impossible) {
         possibility.obstacle =
             shortened.restored(obstacle_of_elections(shortened.logs(), tree, search.elected_count()));
+    }
     return possibility;
 }
 
@@ -581,9 +515,10 @@ Possibility possibility_for_quiz(const Logs& logs, std::size_t effort) {
         LeaderSearch search(shortened.logs(), tree, extra_leaders, effort / kExtraLeaders.size());
         const LeaderSearch::Result result = search.run();
         if (extra_leaders == LeaderSearch::kUnlimited) {
-            if (result == LeaderSearch::Result::Impossible)
+            if (result == LeaderSearch::Result::Impossible) {
                 return {std::nullopt,
                         shortened.restored(obstacle_of_elections(shortened.logs(), tree, search.elected_count()))};
+            }
         } else if (result == LeaderSearch::Result::Found) {
             sim::Config config;
             config.options.nodes = static_cast<std::uint8_t>(logs.size());

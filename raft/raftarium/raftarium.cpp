@@ -49,9 +49,10 @@ std::vector<Violation> list_violations(const CheckedRun& run) {
         }
         all.push_back({std::string(id), static_cast<double>(at) / sim::kMillisecond, std::move(name), std::move(text)});
     };
-    for (const check::Violation& violation : run.verdict.violations)
+    for (const check::Violation& violation : run.verdict.violations) {
         add(check::id_of(violation.property), violation.at, violation.node,
             describe(violation, names_in_reports(run.world)));
+    }
     if (const auto& wrong = run.verdict.wrong_answer)
         add(check::kNotLinearizable, wrong->at, raft::kNobody, describe(*wrong));
     if (all.empty() && run.step_failure) {

@@ -316,9 +316,10 @@ sim::Time time_without_leader(const history::Highlights& highlights, std::size_t
 // Describes the connections between the nodes, for a period that begins with a change to them.
 std::string text_of_network(const history::LeadershipPeriod& period, int nodes, const Catalog& catalog) {
     const bool is_partitioned = period.groups.count > 1;
-    if (is_partitioned)
+    if (is_partitioned) {
         return catalog.fill("chapter.partition",
                             {{"groups", render::group_names(period.groups, nodes, catalog.names())}});
+    }
     return std::string(catalog.get(period.has_cuts ? "chapter.links_cut" : "chapter.no_partition"));
 }
 
