@@ -86,7 +86,7 @@ bool happened_within_timeout(const Recording& past, const Step& step, Wanted wan
         std::ranges::any_of(past.between(since, step.world.now), changes_time))
         return if_unknown;
     return sim::to_node_time(step.world.servers[step.node], step.world.now - since) <
-           step.world.config.timing.election.min;
+           sim::election_timeouts(step.world).min;
 }
 
 bool hears_leader(const Step& step) {

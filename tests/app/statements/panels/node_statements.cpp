@@ -26,7 +26,7 @@ template <class Test>
 bool any_lease(const Seen& s, Test test) {
     return std::ranges::any_of(s.world.servers, [&](const Server& server) {
         const sim::Time length =
-            s.world.config.timing.election.min * 100 / (100 + sim::kClockMargin) * 100 / server.clock_percent;
+            sim::election_timeouts(s.world).min * 100 / (100 + sim::kClockMargin) * 100 / server.clock_percent;
         const bool has_none = server.lease.since == sim::kNever || server.node.reads.lease_revoked;
         return leads(server) &&
                test(has_none ? std::nullopt : std::optional(server.lease.since + length - s.world.now));
@@ -248,7 +248,7 @@ void add_node_predicates(Registry& registry) {
             {"stage.heartbeat_by_hand", [](const Seen& s) { return timer_waits(s, true); }},
             {"node.lease",
              [](const Seen& s) {
-                 const sim::Time length = s.world.config.timing.election.min * 100 / (100 + sim::kClockMargin) * 100 /
+                 const sim::Time length = sim::election_timeouts(s.world).min * 100 / (100 + sim::kClockMargin) * 100 /
                                           s.server().clock_percent;
                  return leads(s.server()) && !s.node().reads.lease_revoked &&
                         s.place.value == render::milliseconds(s.server().lease.since + length - s.world.now);
