@@ -156,7 +156,7 @@ Feature practice_feature() {
         .places = {{"practice", make_screen<PracticeScreen>}},
         .item_kinds = {make_item_kind<ChallengeItemKind>, make_item_kind<QuestionItemKind>,
                        make_item_kind<ExamItemKind>},
-        .commands = {{.label = "exam.title", .action = OpenSetup{}, .place = "play"}},
+        .commands = {{"exam.title", OpenSetup{}}},
         .link_keys = {{kChallengeKind, challenges_path}, {kQuestionKind}, {kExamKind}},
         .file_types = {.from_lesson = open_shipped_challenges},
         .apply = apply_practice_action,
