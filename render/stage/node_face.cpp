@@ -140,7 +140,7 @@ void draw_value_row(const StageCanvas& canvas, raft::NodeId node, Point at, floa
 
     // First the number and then its caption are shortened step by step, until they fit.
     const float max_width = chord_at(canvas, node, at.y, size);
-    const float min_size = std::min(0.9F * size, small_text_size(canvas));
+    const float min_size = std::min(size, small_text_size(canvas));
     std::string digits = short_number(server.node.machine.value);
     const auto digits_width = [&] { return text_width(digits, crisp_size(size), Weight::Bold); };
     if (digits_width() > max_width) size = min_size;
