@@ -65,7 +65,8 @@ struct IsValid {
     bool operator()(const Heal&) const { return true; }
     bool operator()(const Loss& input) const { return in_range(input.percent) && is_valid_link(input.from, input.to); }
     bool operator()(const Latency& input) const {
-        return in_range(input.range, 0) && is_valid_link(input.from, input.to);
+        const bool resets_links = (input.from || input.to) && input.range == kSameAsCluster;
+        return (resets_links || in_range(input.range, 0)) && is_valid_link(input.from, input.to);
     }
     bool operator()(const Duplicate& input) const { return in_range(input.percent); }
     bool operator()(const Deliver& input) const { return names_message(input); }
@@ -81,7 +82,7 @@ struct IsValid {
                (!input.to || *input.to < world.node_count());
     }
     bool operator()(const SetTiming& input) const {
-        const bool resets_timeout = input.only_for && input.timing.election == kTimeoutOfCluster;
+        const bool resets_timeout = input.only_for && input.timing.election == kSameAsCluster;
         return is_valid_node(input.only_for) && (resets_timeout || sim::valid(input.timing));
     }
     bool operator()(const EndWrite& input) const { return is_valid_node(input.node); }
@@ -150,8 +151,10 @@ struct HasEffect {
     bool operator()(const Latency& input) const {
         if (!input.from && !input.to && world.config.timing.latency != input.range) return true;
         bool changes = false;
-        for_each_link(world.node_count(), input,
-                      [&](NodeId a, NodeId b) { changes |= latency_of(a, b) != input.range; });
+        for_each_link(world.node_count(), input, [&](NodeId a, NodeId b) {
+            changes |= input.range == kSameAsCluster ? world.network.latency(a, b) != nullptr
+                                                     : latency_of(a, b) != input.range;
+        });
         return changes;
     }
     bool operator()(const Duplicate& input) const { return world.network.duplicate_percent != input.percent; }
@@ -180,7 +183,7 @@ struct HasEffect {
     }
     bool operator()(const SetTiming& input) const {
         if (!input.only_for) return world.config.timing != input.timing;
-        return own_timeout(world, *input.only_for).value_or(kTimeoutOfCluster) != input.timing.election;
+        return own_timeout(world, *input.only_for).value_or(kSameAsCluster) != input.timing.election;
     }
     bool operator()(const EndWrite& input) const { return write_in_progress(world, input.node) != nullptr; }
     bool operator()(const SetTimeMode& input) const { return world.config.time_mode != input.time_mode; }
@@ -283,8 +286,9 @@ struct Apply {
     void operator()(const Latency& input, const Input& variant) const {
         const bool everywhere = !input.from && !input.to;
         if (everywhere) world.config.timing.latency = input.range;
+        const bool follows_cluster = everywhere || input.range == kSameAsCluster;
         for_each_link(world.node_count(), input, [&](NodeId a, NodeId b) {
-            world.network.set_latency(a, b, everywhere ? std::nullopt : std::optional(input.range));
+            world.network.set_latency(a, b, follows_cluster ? std::nullopt : std::optional(input.range));
         });
         emit_input(variant);
     }

@@ -189,7 +189,7 @@ class Digest {
         const auto& [a, b, c, d, e, f, g, h, i, j, k, own_timeouts] = world;
         add_all(a, b, c, d, e, f, g, h, i, j, k);
         for (const std::optional<Range>& timeout : own_timeouts)
-            add(timeout.value_or(kTimeoutOfCluster));
+            add(timeout.value_or(kSameAsCluster));
     }
     void add(const MessagesInFlight& messages) {
         add(messages.size());

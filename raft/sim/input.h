@@ -177,15 +177,16 @@ struct Load {
 
 struct SetTiming { // for timers armed, messages sent and writes begun from now on
     Timing timing;
-    std::optional<NodeId> only_for = {}; // if set, only timing.election counts; see set_own_timeout()
+    std::optional<NodeId> only_for = {}; // if set, the input has the meaning of set_own_timeout() instead
     friend bool operator==(const SetTiming&, const SetTiming&) = default;
 };
 
-// As a node's own election timeout, this value makes the node use the cluster's again.
-inline constexpr Range kTimeoutOfCluster{};
+// In place of the election timeout of one node, or of the latency of some links, this value makes them follow the
+// cluster's timing again.
+inline constexpr Range kSameAsCluster{-1, -1};
 
 // Returns the input that gives one node an election timeout of its own, which later changes to the cluster's timing
-// leave alone. It also applies to the running timer, which keeps its start.
+// leave alone. It also applies to the running timer, and counts from the time at which that timer started.
 inline SetTiming set_own_timeout(NodeId node, Range election) {
     return {.timing = {.election = election}, .only_for = node};
 }

@@ -127,7 +127,7 @@ struct TraitsOf {
     constexpr Traits operator()(const Heal&) const { return {Repair, Links}; }
     constexpr Traits operator()(const Loss& input) const { return {input.percent == 0 ? Setting : Fault, Network}; }
     constexpr Traits operator()(const Latency& input) const {
-        return {Fault, Timing, input.both ? Kind::SetUp : Kind::Single};
+        return {input.range == kSameAsCluster ? Setting : Fault, Timing, input.both ? Kind::SetUp : Kind::Single};
     }
     constexpr Traits operator()(const Duplicate& input) const {
         return {input.percent == 0 ? Setting : Disturbance, Network};

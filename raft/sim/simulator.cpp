@@ -228,7 +228,7 @@ void Simulator::set_clock(NodeId node, int percent) {
 void Simulator::change_own_timeout(NodeId node, Range election) {
     auto& timeouts = world_.own_timeouts;
     timeouts.resize(world_.servers.size());
-    timeouts[node] = election == kTimeoutOfCluster ? std::nullopt : std::optional(election);
+    timeouts[node] = election == kSameAsCluster ? std::nullopt : std::optional(election);
     if (std::ranges::none_of(timeouts, [](const auto& timeout) { return timeout.has_value(); })) timeouts.clear();
 
     Server& server = world_.servers[node];

@@ -59,6 +59,8 @@ class InputLabeler {
         return percent(input.percent == 0 ? "timeline.no_duplicate" : "timeline.duplicate", input.percent);
     }
     std::string operator()(const sim::Latency& input) const {
+        if (input.range == sim::kSameAsCluster)
+            return catalog_.fill("input.cluster_latency", {{"where", link_text(input)}});
         if (input.from || input.to) {
             return catalog_.fill("timeline.latency_link",
                                  {{"link", link_text(input)}, {"range", milliseconds(input.range)}});
@@ -134,7 +136,7 @@ class InputLabeler {
 } // namespace
 
 std::string own_timeout_text(const std::string& node, sim::Range timeout, const Catalog& catalog) {
-    return catalog.fill(timeout == sim::kTimeoutOfCluster ? "input.cluster_timeout" : "input.own_timeout",
+    return catalog.fill(timeout == sim::kSameAsCluster ? "input.cluster_timeout" : "input.own_timeout",
                         {{"node", node}, {"time", milliseconds(timeout)}});
 }
 

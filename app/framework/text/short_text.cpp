@@ -150,6 +150,8 @@ std::string input_text(const sim::Input& input, int nodes, const Catalog& catalo
                                     {{"percent", std::to_string(i.percent)}, {"where", scope_text(i, catalog)}});
             },
             [&](const sim::Latency& i) {
+                if (i.range == sim::kSameAsCluster)
+                    return catalog.fill("input.cluster_latency", {{"where", scope_text(i, catalog)}});
                 return catalog.fill("input.latency",
                                     {{"range", render::milliseconds(i.range)}, {"where", scope_text(i, catalog)}});
             },

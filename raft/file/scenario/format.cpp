@@ -131,7 +131,7 @@ int required_format(const sim::Input& input) {
         [](const sim::Restart& restart) { return restart.fault != sim::StorageFault::None; },
         [](const sim::SetTiming& set) { return set.only_for.has_value(); },
         [](const sim::Loss& loss) { return loss.both; },
-        [](const sim::Latency& latency) { return latency.both; },
+        [](const sim::Latency& latency) { return latency.both || latency.range == sim::kSameAsCluster; },
         [](const auto& other) {
             if constexpr (requires { other.oldest_on; }) return other.message == 0;
             return false;

@@ -28,12 +28,17 @@ namespace {
 using raft::NodeId;
 
 constexpr std::string_view kOtherNode = "a node other than \"from\"";
-constexpr std::string_view kTimeoutOfClusterName = "cluster";
+constexpr std::string_view kSameAsClusterName = "cluster";
 
 struct ParsedInput {
     sim::TimedInput input;
     TimingChange timing; // for a "timing" input, whose full timing is only known once the inputs are sorted
 };
+
+bool is_same_as_cluster(const Field& range) {
+    const auto* word = range.present() ? std::get_if<std::string>(&range.value()->value) : nullptr;
+    return word != nullptr && is_same_name(*word, kSameAsClusterName);
+}
 
 // Assigns the nodes named by one element of "groups" to group `number`. A node that is already in a group is a problem.
 void read_group(const Field& field, int nodes, std::uint8_t number, sim::Partition& partition,
@@ -148,7 +153,10 @@ struct ReadField {
         if (!named) return fields[name].reject(kExpected);
         fault = *named;
     }
-    void operator()(std::string_view name, sim::Range& range) const { range = read_latency(fields[name]); }
+    void operator()(std::string_view name, sim::Range& range) const {
+        const bool names_links = fields["from"].present() || fields["to"].present();
+        range = names_links && is_same_as_cluster(fields[name]) ? sim::kSameAsCluster : read_latency(fields[name]);
+    }
     void operator()(std::string_view name, std::array<std::uint8_t, raft::kMaxNodes>& group) const {
         sim::Partition partition;
         read_groups(fields[name], nodes, partition);
@@ -213,10 +221,8 @@ sim::Input read_own_timeout(const Fields& fields, int nodes, InputSyntax syntax)
     NodeId node = 0;
     ReadField{fields, nodes}("node", node);
     const Field election = fields["election_ms"];
-    const auto* word = election.present() ? std::get_if<std::string>(&election.value()->value) : nullptr;
-    const bool resets = word != nullptr && is_same_name(*word, kTimeoutOfClusterName);
-    return sim::set_own_timeout(node,
-                                resets ? sim::kTimeoutOfCluster : election.range(sim::kMillisecond, sim::kMaxTiming));
+    if (is_same_as_cluster(election)) return sim::set_own_timeout(node, sim::kSameAsCluster);
+    return sim::set_own_timeout(node, election.range(sim::kMillisecond, sim::kMaxTiming));
 }
 
 std::string expected_input_names() {
@@ -308,7 +314,9 @@ struct AddInputField {
     void operator()(std::string_view name, const raft::Command& command) const {
         object.emplace(name, write_command(command));
     }
-    void operator()(std::string_view name, const sim::Range& range) const { object.emplace(name, range_json(range)); }
+    void operator()(std::string_view name, const sim::Range& range) const {
+        object.emplace(name, range == sim::kSameAsCluster ? Json(kSameAsClusterName) : range_json(range));
+    }
     void operator()(std::string_view, const sim::Timing& timing) const { add_complete_timing(object, timing); }
     void operator()(std::string_view name, const sim::Time& time) const { object.emplace(name, time_json(time)); }
     void operator()(std::string_view name, sim::TimeMode time_mode) const { object.emplace(name, name_of(time_mode)); }
@@ -325,10 +333,8 @@ void add_input_fields(Json& object, const sim::Input& input, int nodes) {
         std::holds_alternative<sim::Loss>(input) || std::holds_alternative<sim::Latency>(input);
     const AddInputField add{object, nodes, !is_one_way_by_default};
     if (const auto* set = std::get_if<sim::SetTiming>(&input); set != nullptr && set->only_for) {
-        const sim::Range election = set->timing.election;
         add("node", set->only_for);
-        object.emplace("election_ms",
-                       election == sim::kTimeoutOfCluster ? Json(kTimeoutOfClusterName) : range_json(election));
+        add("election_ms", set->timing.election);
         return;
     }
     std::visit([&](const auto& kind) { sim::each_field(kind, add); }, input);

@@ -197,6 +197,10 @@ TEST(OwnDurations, are_set_in_the_menus_of_a_running_cluster) {
             labels.push_back(text->text);
     }
     EXPECT_THAT(labels, testing::ElementsAre("170 ms", "40 ms"));
+
+    ui.apply(app::OpenMenu{render::LinkTarget{0, 2}});
+    ui.choose({"own_delay", "like_others"});
+    EXPECT_EQ(ui.world().network.latency(2, 0), nullptr);
 }
 
 } // namespace

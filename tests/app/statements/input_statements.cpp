@@ -173,6 +173,10 @@ void add_network_inputs(Registry& registry) {
     add_input<sim::Latency>(registry, {"input.latency"}, [](const Phrase& said, const auto& input, const sim::World&) {
         return said.text("range") == render::milliseconds(input.range) && names_affected_links(said, input);
     });
+    add_input<sim::Latency>(
+        registry, {"input.cluster_latency"}, [](const Phrase& said, const auto& input, const sim::World& world) {
+            return world.network.latency(*input.from, *input.to) == nullptr && names_affected_links(said, input);
+        });
     add_input<sim::Duplicate>(registry, {"input.duplicate", "input.no_duplicate"},
                               [](const Phrase& said, const auto&, const sim::World& world) {
                                   return is_percent(said, world.network.duplicate_percent, 0);
@@ -214,12 +218,15 @@ void add_client_and_time_inputs(Registry& registry) {
                                   return input.only_for == said.node("node") &&
                                          (own ? said.text("time") == render::milliseconds(*own) : !said.has("time"));
                               });
-    registry.source("a node's own timeout, which random runs do not set", [](Moment& moment) {
-        const std::array<sim::Input, 2> inputs{sim::set_own_timeout(0, {sim::kSecond, sim::kSecond}),
-                                               sim::set_own_timeout(0, sim::kTimeoutOfCluster)};
+    registry.source("own timeouts, and latencies that are reset, which random runs do not have", [](Moment& moment) {
+        if (moment.world().node_count() < 2) return;
+        const sim::Range second{sim::kSecond, sim::kSecond};
+        const std::array<sim::Input, 4> inputs{sim::set_own_timeout(0, second),
+                                               sim::set_own_timeout(0, sim::kSameAsCluster), sim::Latency{second, 0, 1},
+                                               sim::Latency{sim::kSameAsCluster, 0, 1}};
         const Recording changed = record_future(moment.world(), 0, inputs);
         for (std::size_t i = 0; i < inputs.size(); ++i)
-            moment.check(app::input_text(inputs[i], 1, Moment::catalog()), {.event = &changed.events.at(i)});
+            moment.check(app::input_text(inputs[i], 2, Moment::catalog()), {.event = &changed.events.at(i)});
     });
     add_input<sim::SetTiming>(registry, {"input.timing_disk"},
                               [](const Phrase& said, const auto&, const sim::World& world) {

@@ -115,6 +115,14 @@ TEST(InputsOnLinks, apply_in_both_directions_only_if_they_say_so) {
     EXPECT_EQ(world.network.link(2, 0).loss_percent, 0);
 }
 
+TEST(InputsOnLinks, can_make_a_link_follow_the_cluster_again) {
+    const sim::World world =
+        named_world_at(1, R"({"at": 0, "do": "latency", "ms": [40, 40], "from": "A", "to": "B", "both": true},
+                             {"at": 1, "do": "latency", "ms": "cluster", "from": "A", "to": "B"})");
+    EXPECT_EQ(world.network.latency(0, 1), nullptr);
+    EXPECT_NE(world.network.latency(1, 0), nullptr);
+}
+
 TEST(InputsOnLinks, mean_the_oldest_message_or_none) {
     const sim::World world = named_world_at(3, R"({"at": 1, "do": "timeout", "node": "A"},
                                                   {"at": 2, "do": "timeout", "node": "A"},
@@ -130,6 +138,7 @@ TEST(InputsOnLinks, are_refused_if_they_are_incomplete_or_say_too_much) {
     for (const auto& [fields, key] : {std::pair{R"("drop", "from": "A")", "to"},
                                       {R"("copy", "from": "A", "to": "A")", "to"},
                                       {R"("deliver", "from": "A", "to": "B", "message": 1)", "message"},
+                                      {R"("latency", "ms": "cluster")", "ms"},
                                       {R"("timing", "node": "A", "heartbeat_ms": 5)", "heartbeat_ms"}}) {
         const auto read = read_with_nodes("3", R"({"at": 0, "do": )" + std::string(fields) + "}");
         EXPECT_EQ(std::get<Problem>(read).location, "inputs[0]." + std::string(key));

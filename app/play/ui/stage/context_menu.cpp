@@ -81,7 +81,6 @@ void clock_menu(const Style& style, const sim::World& world, raft::NodeId node, 
 struct OwnDuration {
     std::string label; // of the submenu
     sim::Range current;
-    sim::Range like_others; // the value with which the input returns to the cluster's duration
     sim::Time min = 0;
     std::array<int, 4> offered_ms{};
 };
@@ -118,14 +117,13 @@ void duration_menu(const Style& style, const sim::World& world, const OwnDuratio
         input_item(style, render::milliseconds(time) + "###ms_" + std::to_string(ms), world, input_for({time, time}),
                    actions);
     }
-    input_item(style, style.imgui_label("menu.like_others", "like_others"), world, input_for(duration.like_others),
+    input_item(style, style.imgui_label("menu.like_others", "like_others"), world, input_for(sim::kSameAsCluster),
                actions);
 }
 
 void own_timeout_menu(const Style& style, const sim::World& world, raft::NodeId node, Actions& actions) {
     const OwnDuration timeout{.label = style.imgui_label("setup.election", "own_timeout"),
                               .current = sim::election_timeout(world, node),
-                              .like_others = sim::kTimeoutOfCluster,
                               .min = sim::kMillisecond,
                               .offered_ms = {100, 150, 300, 600}};
     const auto input_for = [&](sim::Range range) { return sim::set_own_timeout(node, range); };
@@ -134,10 +132,8 @@ void own_timeout_menu(const Style& style, const sim::World& world, raft::NodeId 
 
 void own_delay_menu(const Style& style, const sim::World& world, const render::LinkTarget& link, Actions& actions) {
     const sim::Range* own = world.network.latency(link.from, link.to);
-    const sim::Range usual = world.config.timing.latency;
     const OwnDuration delay{.label = style.imgui_label("situation.delay", "own_delay"),
-                            .current = own != nullptr ? *own : usual,
-                            .like_others = usual,
+                            .current = own != nullptr ? *own : world.config.timing.latency,
                             .offered_ms = {5, 20, 40, 100}};
     const auto input_for = [&](sim::Range range) { return sim::Latency{range, link.from, link.to, /*both=*/true}; };
     duration_menu(style, world, delay, input_for, actions);
