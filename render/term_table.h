@@ -31,8 +31,7 @@ struct TermTable {
 };
 
 // The scene begins at the origin and is at most as large as `space`, unless the cells would become too small to read.
-// Every cell is an EntryTarget. Only the view's theme, catalog, font size and
-// selection matter.
+// Every cell is an EntryTarget. Only the view's theme, catalog, font size and selection matter.
 Scene term_table_scene(const TermTable& table, const View& view, Point space);
 
 } // namespace render

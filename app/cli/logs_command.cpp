@@ -63,7 +63,8 @@ bool looks_like_file(const std::string& argument) {
     return std::ranges::any_of(kExtensions, [&](const char* extension) { return name.ends_with(extension); });
 }
 
-// A single argument names a file also if there is one, or if it would otherwise be only a label.
+// Returns whether a single argument is a file and not a log. A bare word such as "exam" counts as a missing file,
+// because as a log it would be a label without entries.
 bool is_file_argument(const std::string& argument) {
     if (argument == "-" || looks_like_file(argument)) return true;
     if (argument.find_first_not_of("0123456789 ,-") == std::string::npos) return false;

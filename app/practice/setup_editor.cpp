@@ -13,8 +13,9 @@ namespace {
 
 // Each keystroke gets a search of a few milliseconds. The full one waits until the user pauses.
 constexpr std::size_t kEffortPerKeystroke = practice::kFullEffort / 30;
-constexpr raft::Index kMaxQuickEntries = 100; // a run that writes more assumed entries takes too long for that
 constexpr double kPauseSeconds = 0.6;
+// With more assumed entries, every search waits for the pause, because it has to play a run that writes them all.
+constexpr raft::Index kMaxQuickEntries = 100;
 
 sim::World preview_of(file::Scenario scenario) {
     for (raft::Disk& disk : scenario.config.disks)

@@ -39,7 +39,7 @@ class SetupEditor {
     const std::optional<practice::LogsProblem>& text_problem() const { return text_problem_; }
     // Says how the text was read, and what was assumed. It is empty if there is nothing to say.
     std::string reading_notes(const render::Catalog& catalog) const;
-    // While this is false, the functions below describe the last situation that could be read.
+    // Returns whether all fields and the text are valid. If not, the functions below describe the last valid set-up.
     bool is_readable() const { return !problem_ && !text_problem_; }
 
     const Setup& setup() const { return setup_; }

@@ -17,12 +17,14 @@
 namespace app {
 namespace {
 
-// Played this much faster, an election timeout takes as long on screen as in a cluster with the timing of the paper.
+// Returns the shortest election timeout as a multiple of the paper's. Playback is sped up by this factor, so that a
+// timeout takes the usual time on screen.
 double relative_timeout(const sim::World& world) {
     return static_cast<double>(sim::election_timeouts(world).min) / static_cast<double>(sim::Timing{}.election.min);
 }
 
 } // namespace
+
 void Program::handle(const FileAction& action) {
     std::visit(raft::Overloaded{
                    [&](const OpenScenario& file) { open_dropped({file.path}); },

@@ -26,7 +26,7 @@ using Terms = std::vector<Term>;
 struct LogRow {
     Terms terms;
     std::optional<Term> current_term = {};
-    // These two matter only for the next election. Later a node may return, and a link may be restored.
+    // Crashes and cuts matter only for the next election. Later a node may return, and a link may be restored.
     bool is_down = false;
     raft::NodeSet cut_off_from = {};
     friend bool operator==(const LogRow&, const LogRow&) = default;

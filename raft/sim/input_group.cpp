@@ -135,7 +135,7 @@ bool can_be_counted(Inputs inputs) {
     return std::ranges::all_of(inputs, isolates) || std::ranges::none_of(inputs, isolates);
 }
 
-// Crashes alone and cuts alone have more precise names.
+// A group of only crashes, or of only cuts, is not a set-up, because it has a more precise kind.
 bool is_set_up(Inputs inputs) {
     const auto prepares_cluster = [](const Input& input) {
         return group_kind_of(input) == GroupKind::SetUp || std::holds_alternative<Kill>(input) ||

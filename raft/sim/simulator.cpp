@@ -224,7 +224,8 @@ void Simulator::set_clock(NodeId node, int percent) {
     server.lease.renewal_sent_at = rescale(server.lease.renewal_sent_at);
 }
 
-// A running election timer keeps its start. If it has already run longer than the new timeout, it fires next.
+// The new timeout counts from the start of the running timer. If it has already elapsed, the timer fires in the next
+// tick.
 void Simulator::change_own_timeout(NodeId node, Range election) {
     auto& timeouts = world_.own_timeouts;
     timeouts.resize(world_.servers.size());

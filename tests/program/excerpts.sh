@@ -43,7 +43,7 @@ has .out "Because m2, which led term 2, is silent."
 has .out "m2 = 9ae759b6c489c5b1"
 expect 0 explain "$source/tests/file/traces/etcd-json" --at 6501
 has .out "23:03:00.694  m2 falls silent"
-# B asks for pre-votes in term 6, so it is no obstacle that A is in that term too.
+# m3 asks for pre-votes in term 6, so it is no obstacle that another member is in that term too.
 expect 0 explain "$source/tests/file/traces/etcd-json" --at 42706 --why-not some_leader
 has .out "m3 has only its own pre-vote"
 ! grep -q "already in term" .out || fail "a pre-vote is said to fail because of the voter's term"

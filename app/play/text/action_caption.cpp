@@ -18,7 +18,7 @@ using render::Catalog;
 
 std::vector<AppliedInput> inputs_of_action(const history::History& history, std::uint64_t first_input,
                                            const sim::World& world, const Catalog& catalog) {
-    // A set-up may begin with timeouts and latencies, at which a run does not stop.
+    // `first_input` is the first input that is a stop. Timeouts and latencies are not, so a set-up may begin earlier.
     const auto sets_timing = [](const history::Record& record) {
         return record.is_input<sim::SetTiming>() || record.is_input<sim::Latency>();
     };

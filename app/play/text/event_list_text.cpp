@@ -87,7 +87,7 @@ MomentText text_of_moment(const history::History& history, sim::Time at, bool in
         const bool is_wrong = history::is_wrong_answer(record, history.operations());
         const bool listed = include_minor || is_wrong || !history::is_minor(page, record);
         if (record.kind == history::Record::Kind::Input) {
-            // A hand-written file need not say that its first timeouts and latencies belong together.
+            // The timeouts and latencies at time 0 form one set-up, even if a hand-written file does not group them.
             const bool continues_set_up = at == 0 && !inputs.empty() &&
                                           sim::group_kind_of(inputs.back().input) == sim::InputGroup::Kind::SetUp &&
                                           sim::is_named_group(std::array{inputs.back().input, page.input_of(record)});

@@ -39,6 +39,7 @@ std::string name_in_trace(const sim::World& world, raft::NodeId node, const sim:
     const std::string label(sim::Capabilities(world).label(node));
     std::string full = name;
     if (!label.empty() && label != names.of(node)) full = label.ends_with(name) ? label : label + " (" + name + ')';
+    // A member that the trace calls "2" has the name "S2", which needs no explanation.
     return full == names.of(node) || 'S' + full == names.of(node) ? "" : full;
 }
 

@@ -27,7 +27,7 @@ std::optional<NameProblem> find_name_problem(const std::string& name, std::span<
     if (printable(name) != name || name.find_first_of(",|*#{}") != std::string::npos) return NameProblem::Character;
     if (find_name(earlier, name) != earlier.end()) return NameProblem::Repeated;
     if (std::ranges::count(kWordsForNodes, folded) > 0) return NameProblem::Keyword;
-    // Saved files list the letters of a group in order, so "Ed" is allowed.
+    // Saved files list the letters of a group alphabetically, so a name such as "Ed" cannot be taken for one.
     const std::optional<raft::NodeSet> letters = parse_nodes(name);
     const raft::NodeSet own{static_cast<raft::NodeId>(earlier.size())};
     if (letters && *letters != own && std::ranges::is_sorted(folded)) return NameProblem::Letters;

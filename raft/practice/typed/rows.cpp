@@ -175,7 +175,7 @@ std::size_t name_size(Tokens row, const CellStyle& style) {
     }
 }
 
-// A remark that only says that the node leads or is down is used, and so is not listed with the others.
+// Remarks such as "(leader)" and "(crashed)" set the row's flags. Any other remark is kept, to be reported as unused.
 void add_remark(TypedRow& row, Tokens remark) {
     const std::size_t leader_words = count_of(remark, kLeaderWords);
     const std::size_t down_words = count_of(remark, kDownWords);
@@ -476,8 +476,9 @@ bool has_label_of_node(const TypedRow& row, std::span<const TypedRow> others) {
            });
 }
 
-// Finds a row of indexes whose heading is no known word. It counts up, spans all logs, and has at least two further
-// signs. That is a guess, so the table records it, and also a row that only just fails the test.
+// Finds a row of indexes with an unknown heading. It must count up, span all logs, and show two of three signs: it is
+// set like a header, it begins unlike the logs, and all other rows name nodes. This is a guess, so the table records
+// the row as doubtful, whichever way it is read.
 void find_indexes_by_shape(TypedTable& table, bool is_top) {
     Rows& rows = table.logs;
     if (rows.size() < 2 || !table.indexes.empty()) return;
