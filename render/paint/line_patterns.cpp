@@ -39,7 +39,9 @@ void for_each_dash(std::span<const Point> path, bool closed, float dash, float g
 }
 
 std::vector<Point> box_outline(const Rect& rect, float rounding) {
-    const float r = std::clamp(rounding, 0.0F, std::min(rect.width, rect.height) / 2);
+    // Each side keeps a straight part. Otherwise two points would coincide, and Dear ImGui would draw a spike there.
+    constexpr float kMinSide = 0.5F;
+    const float r = std::max(0.0F, std::min(rounding, (std::min(rect.width, rect.height) - kMinSide) / 2));
     constexpr int kSteps = 5; // per corner
     const std::array<Point, 4> centers{{{rect.x + r, rect.y + r},
                                         {rect.right() - r, rect.y + r},

@@ -45,6 +45,13 @@ TEST(Dashes, box_outline_goes_once_around_the_rounded_box) {
     EXPECT_NEAR(length_of(outline), 2 * (28 + 8) + 2 * std::numbers::pi * 6, 0.5);
 }
 
+TEST(Dashes, outline_of_a_pill_has_a_direction_at_every_point) {
+    const std::vector<Point> outline = box_outline({10, 10, 30, 20}, 10);
+    ASSERT_FALSE(outline.empty());
+    for (std::size_t i = 0; i < outline.size(); ++i)
+        EXPECT_GT(distance(outline[i], outline[(i + 1) % outline.size()]), 0.1F) << i;
+}
+
 TEST(Hatching, lines_end_on_the_circle) {
     const Point center{50, 50};
     const std::vector<Line> lines = hatch_circle(center, 20, 5);
