@@ -26,7 +26,7 @@ ScreenLayout TeachScreen::draw(const Style& style, const WindowContext& context,
         card_grid(style, course, style.text("teach.plans"), topic_cards(style, course, place()), actions);
         card_grid(style, course, style.text("teach.homework"), tools, actions);
         card_grid(style, course, style.text("teach.slides"),
-                  {tool_card(style, "exam.title", {SetUpCluster{}}),
+                  {tool_card(style, "exam.title", {OpenSetup{}}),
                    tool_card(style, "teach.film", {show_run, ShowDialog{Dialog::Film}}),
                    tool_card(style, "teach.picture", {show_run, ShowDialog{Dialog::Export}}),
                    tool_card(style, "teach.present", {TogglePresenting{}})},

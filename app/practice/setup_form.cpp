@@ -136,6 +136,13 @@ SetupForm::SetupForm(Cluster cluster) : base(std::move(cluster)), node_count(bas
     if (timing.back_up == sim::Timing().back_up) timing.back_up = raft::BackUp::Decrement;
 }
 
+SetupForm SetupForm::with_base(Cluster cluster) const {
+    SetupForm form = *this;
+    form.base = SetupForm(std::move(cluster)).base;
+    form.node_count = form.base.config.options.nodes;
+    return form;
+}
+
 sim::NodeNames SetupForm::names() const {
     std::vector<std::string> given(node_count);
     for (std::size_t node = 0; node < node_count; ++node)

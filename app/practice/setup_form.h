@@ -48,6 +48,8 @@ struct SetupForm {
     std::string delay;               // of the other links
     raft::Index assumed_entries = 0; // see practice::TypedLogs
 
+    // Returns the same fields for a cluster with another size or other settings.
+    SetupForm with_base(Cluster cluster) const;
     sim::NodeNames names() const;
     // Replaces the nodes, but keeps their timeouts and links.
     void fill_from(const practice::TypedLogs& typed);

@@ -134,12 +134,10 @@ bool apply_practice_action(const Workspace& workspace, const Screen* /*top*/, co
             PushScreen{make_task_screen(workspace, practice_state(workspace).challenges, challenge->index)});
     } else if (const auto* question = action.get_if<OpenRandomQuestion>()) {
         consequences.emplace_back(PushScreen{std::make_shared<RandomQuestionScreen>(workspace, question->kind)});
-    } else if (action.is<OpenSetup>()) {
+    } else if (const auto* setup = action.get_if<OpenSetup>()) {
         SetupEditor editor = practice_state(workspace).last_setup.value_or(SetupEditor());
+        if (setup->cluster) editor.edit(editor.form().with_base(*setup->cluster));
         consequences.emplace_back(PushScreen{std::make_shared<SetupScreen>(workspace, std::move(editor))});
-    } else if (const auto* set_up = action.get_if<SetUpCluster>()) {
-        consequences.emplace_back(
-            PushScreen{std::make_shared<SetupScreen>(workspace, SetupEditor(SetupForm(set_up->cluster)))});
     } else if (action.is<OpenExam>()) {
         consequences.push_back(open_exam(workspace));
     } else {

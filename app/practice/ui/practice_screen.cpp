@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "app/framework/ui/cards.h"
+#include "app/play/ui/dialogs/cluster_dialog.h"
 #include "app/practice/practice_state.h"
-#include "app/practice/ui/setup_screen.h"
 
 namespace app {
 

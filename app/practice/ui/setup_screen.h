@@ -5,8 +5,6 @@
 
 namespace app {
 
-struct OpenSetup : ScreenAction {}; // Opens a new SetupScreen with the last situation.
-
 class SetupScreen final : public PageScreen {
   public:
     SetupScreen(const Workspace& workspace, SetupEditor editor);

@@ -10,6 +10,7 @@
 #include "app/homework/ui/marks_screen.h"
 #include "app/homework/ui/new_challenge_screen.h"
 #include "app/homework/ui/review_screen.h"
+#include "app/play/ui/dialogs/cluster_dialog.h"
 #include "app/practice/ui/challenge_screen.h"
 #include "app/practice/ui/exam_screen.h"
 #include "app/practice/ui/question_screen.h"

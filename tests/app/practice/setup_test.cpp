@@ -174,10 +174,13 @@ TEST_F(SetupPage, brings_back_its_rows_when_a_text_is_deleted_again) {
     EXPECT_EQ(practice::write_logs(editor().logs()), "-\n-\n1 4\n-\n-");
 }
 
-TEST_F(SetupPage, opens_from_new_cluster_with_its_size) {
+TEST_F(SetupPage, opens_from_teach_and_from_new_cluster_without_losing_its_fields) {
+    fill_field(ui, "log_A", "1 4");
+    ui.choose({"place_teach", "exam.title"});
+    fill_field(ui, "log_B", "1");
     ui.apply(app::ShowDialog{app::Dialog::NewCluster});
     ui.choose({"nodes_7", "set_up"});
-    EXPECT_EQ(editor().logs().size(), 7U);
+    EXPECT_EQ(practice::write_logs(editor().logs()), "1 4\n1\n-\n-\n-\n-\n-");
 }
 
 TEST(OwnDurations, are_set_in_the_menus_of_a_running_cluster) {

@@ -248,7 +248,7 @@ void set_up_button(const Style& style, const Cluster* cluster, Actions& actions)
     ImGui::BeginDisabled(!is_enabled);
     if (flat_button(style, label.c_str()) && is_enabled) {
         actions.emplace_back(ShowDialog{Dialog::None});
-        actions.emplace_back(SetUpCluster{{}, *cluster});
+        actions.emplace_back(OpenSetup{{}, *cluster});
     }
     ImGui::EndDisabled();
     item_tooltip(style, style.text(is_enabled ? "exam.title.about" : "situation.needs_members"));

@@ -9,8 +9,9 @@
 
 namespace app {
 
-struct SetUpCluster : ScreenAction { // Opens the screen on which each node and link of this cluster can be set up.
-    Cluster cluster;
+// Opens the screen on which the user sets up each node and link. It shows what the user has last entered there.
+struct OpenSetup : ScreenAction {
+    std::optional<Cluster> cluster = {}; // replaces the size and the other settings
 };
 
 class ClusterDialog {
