@@ -309,14 +309,15 @@ std::string repair_text(const practice::Repair& repair, raft::NodeId follower, c
     std::vector<std::string> by_figure_2;
     for (raft::Index index = logs[leader].terms.size(); index > repair.kept; --index)
         by_figure_2.push_back(to_string(index));
-    if (repair.rejected.size() < by_figure_2.size()) append_sentence(text, fill("exam.skips"), catalog);
+    const bool leader_skips_indexes = repair.rejected.size() < by_figure_2.size();
+    if (leader_skips_indexes) append_sentence(text, fill("exam.skips"), catalog);
     if (!rejected.empty()) {
-        append_sentence(
-            text,
-            catalog.fill("exam.paper_rejections", {{"next", to_string(logs[leader].terms.size() + 1)},
-                                                   {"count", to_string(by_figure_2.size())},
-                                                   {"rejected", raft::join(by_figure_2, catalog.get("exam.comma"))}}),
-            catalog);
+        append_sentence(text,
+                        catalog.fill(leader_skips_indexes ? "exam.paper_rejections_at" : "exam.paper_rejections",
+                                     {{"next", to_string(logs[leader].terms.size() + 1)},
+                                      {"count", to_string(by_figure_2.size())},
+                                      {"rejected", raft::join(by_figure_2, catalog.get("exam.comma"))}}),
+                        catalog);
     }
     const bool removes_entries = repair.kept < logs[follower].terms.size();
     append_sentence(text, fill(removes_entries ? "exam.removes_from" : "exam.removes_nothing"), catalog);

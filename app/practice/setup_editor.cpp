@@ -153,9 +153,9 @@ void SetupEditor::answer_about_selection() {
     const practice::Logs& start = possibility_.run ? possibility_.run->logs : logs();
     loss_ =
         safe_entries_ && entry_.index > 0 ? practice::run_that_loses(start, entry_.node, entry_.index) : std::nullopt;
-    repair_ = safe_entries_ ? practice::repair_of(logs(), repair_nodes_.leader, repair_nodes_.follower,
-                                                  form_.base.config.timing.back_up)
-                            : std::nullopt;
+    repair_ = safe_entries_
+                  ? practice::repair_of(logs(), repair_nodes_.leader, repair_nodes_.follower, raft::BackUp::Decrement)
+                  : std::nullopt;
 }
 
 void SetupEditor::tick(double seconds) {

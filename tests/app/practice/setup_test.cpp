@@ -69,7 +69,10 @@ TEST_F(SetupPage, gives_no_vote_to_a_node_that_is_down_or_cut_off) {
     EXPECT_EQ(ui.program().data().caption->text, "Set-up with 4 changes.");
 }
 
-TEST_F(SetupPage, repairs_a_log_as_figure_2_does) {
+TEST_F(SetupPage, repairs_a_log_as_figure_2_does_whatever_the_cluster_would_do) {
+    app::Cluster cluster;
+    cluster.config.timing.back_up = raft::BackUp::ByTerm;
+    ui.apply(app::OpenSetup{{}, cluster});
     ui.choose({"names_(a)", "exam.remove_node", "exam.remove_node"});
     fill_column("log", {"1 1 4 4 4", "1 1 2", "1 1 4 4"});
     EXPECT_THAT(answer_to("repair"), HasSubstr("(b) rejects the AppendEntries with prevLogIndex 5, 4, 3,"));

@@ -399,7 +399,7 @@ void add_repairs(Registry& registry) {
         const std::vector<Index> probes = probes_of(about);
         return probes.at(1) == about.log("follower").size() && probes[0] > probes[1] + 1;
     });
-    add_about_logs(registry, {"exam.paper_rejections"}, [](const AboutLogs& about) {
+    add_about_logs(registry, {"exam.paper_rejections", "exam.paper_rejections_at"}, [](const AboutLogs& about) {
         const Step& first = **std::ranges::find_if(about.example.run->steps, [](const auto& step) {
             return !step->sent.empty() && !sim::summarize(step->sent[0].body).positive &&
                    raft::is_replication_reply(step->sent[0].body);
@@ -407,7 +407,7 @@ void add_repairs(Registry& registry) {
         const raft::Node& leader = first.world.servers[first.message->from].node;
         const auto rejections = rejections_with_decrement(leader, first.before, *first.message);
         return leader.next_index[first.node] == about.said.number("next") &&
-               raft::join(rejections, "") == about.said.text("rejected") &&
+               (!about.said.has("rejected") || raft::join(rejections, "") == about.said.text("rejected")) &&
                rejections.size() == about.said.number("count");
     });
     add_about_logs(registry, {"exam.end_repair"}, [](const AboutLogs& about) {
