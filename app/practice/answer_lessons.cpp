@@ -64,18 +64,18 @@ void add_repair_steps(LessonBuilder& builder, const history::History& history) {
 
 } // namespace
 
-lesson::CompiledLesson played_run_lesson(const practice::PlayedRun& run, std::string_view title_key,
+lesson::CompiledLesson played_run_lesson(const practice::PlayedRun& run, practice::Quiz::Kind question,
                                          const lesson::Texts& ending, const Languages& languages) {
     constexpr sim::Time kSecondsPerStep = 4;
     const explore::Story story = explore::story_of(run.scenario);
     LessonBuilder builder(languages);
-    builder.lesson().lesson.title = builder.texts_of(title_key);
+    builder.lesson().lesson.title = builder.texts_of(played_run_title_key(question));
     builder.lesson().lesson.log_view = true;
     builder.begin_chapter("run", builder.lesson().lesson.title, run.scenario, story.begin);
     builder.add_step(
         builder.texts_of(run.scenario.config.disks.empty() ? "exam.starts_empty" : "exam.starts_with_logs"),
         story.begin, kMoveSpeed);
-    const bool is_repair = title_key == played_run_title_key(practice::Quiz::Kind::Repair);
+    const bool is_repair = question == practice::Quiz::Kind::Repair;
     if (is_repair) add_repair_steps(builder, story.run.history(0));
     sim::Time now = story.begin;
     for (std::size_t i = 0; i < story.step_ends.size(); ++i) {
@@ -95,7 +95,7 @@ lesson::CompiledLesson answer_lesson(const practice::Quiz& quiz, const std::opti
                                      const Languages& languages) {
     const lesson::Texts ending =
         in_all_languages(languages, [&](const Catalog& catalog) { return answer_ending(quiz, catalog); });
-    if (run) return played_run_lesson(*run, played_run_title_key(quiz.kind), ending, languages);
+    if (run) return played_run_lesson(*run, quiz.kind, ending, languages);
     const file::Scenario& scenario = *quiz.scenario;
     LessonBuilder builder(languages);
     builder.lesson().lesson.title = builder.texts_of(quiz.is_about_reply() ? "quiz.kind_lead" : "quiz.kind_reply");

@@ -10,7 +10,7 @@ namespace app {
 
 // Shows the run with a step for each leader or rejection, in the log view. The last step has the `ending`, which
 // answers the question that the run was played for.
-lesson::CompiledLesson played_run_lesson(const practice::PlayedRun& run, std::string_view title_key,
+lesson::CompiledLesson played_run_lesson(const practice::PlayedRun& run, practice::Quiz::Kind question,
                                          const lesson::Texts& ending, const Languages& languages);
 
 // Plays the answer to a question. Requires its `run` (practice::run_of) or its Quiz::scenario.

@@ -17,11 +17,11 @@ namespace {
 
 struct StartSetup : ScreenAction {};
 
-std::string_view logs_run_title_key(LogsRun run) {
+practice::Quiz::Kind question_answered_by(LogsRun run) {
     switch (run) {
-        case LogsRun::Origin: return "exam.origin_title";
-        case LogsRun::Loss: return "exam.loss_title";
-        case LogsRun::Repair: return "exam.repair_title";
+        case LogsRun::Origin: return practice::Quiz::Kind::Possible;
+        case LogsRun::Loss: return practice::Quiz::Kind::Safe;
+        case LogsRun::Repair: return practice::Quiz::Kind::Repair;
     }
     return {};
 }
@@ -74,7 +74,7 @@ lesson::CompiledLesson SetupScreen::lesson_of_run(LogsRun which) const {
     practice::PlayedRun run = *editor_.run(which);
     run.scenario.config.names = node_names();
     const auto ending = [&](const render::Catalog& catalog) { return ending_of_run(editor_, which, catalog); };
-    return played_run_lesson(run, logs_run_title_key(which), in_all_languages(languages, ending, node_names()),
+    return played_run_lesson(run, question_answered_by(which), in_all_languages(languages, ending, node_names()),
                              languages);
 }
 
