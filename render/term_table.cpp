@@ -34,13 +34,11 @@ LogCell term_cell(const TermTable::Row& row, RowSafety safety, const Theme& them
 }
 
 // A row has two fields: its current term, and a detail. The detail is its voters, its note or its matchIndex.
-LogNote detail_field(const TermTable& table, const TermTable::Row& row, const View& view) {
+LogNote detail_field(const TermTable::Row& row, const View& view) {
     const Theme& theme = *view.theme;
     if (row.voters) {
         if (row.voters->empty()) return {std::string(view.catalog->get("exam.no_majority")), theme.muted_text};
-        if (view.catalog->names().are_letters()) return {raft::names_of(*row.voters), theme.leader_text};
-        // A list of names would be wider than the logs.
-        return {std::to_string(row.voters->size()) + " / " + std::to_string(table.rows.size()), theme.leader_text};
+        return {raft::names_of(*row.voters), theme.leader_text};
     }
     if (!row.note_key.empty()) return {std::string(view.catalog->get(row.note_key)), theme.muted_text};
     if (row.match_index) return {std::to_string(*row.match_index), theme.text};
@@ -68,7 +66,7 @@ LogRow to_log_row(const TermTable& table, const TermTable::Row& row, const View&
         return term_cell(row, safety, theme, index);
     };
     const LogNote term_field{row.current_term ? std::to_string(*row.current_term) : "", theme.text};
-    log_row.fields = {term_field, detail_field(table, row, view)};
+    log_row.fields = {term_field, detail_field(row, view)};
     return log_row;
 }
 
