@@ -84,8 +84,8 @@ Action step_action(const CommandState& state, bool forward) {
 bool steps_to_landing(const CommandState& state) {
     if (state.message == nullptr || state.world.network.find(state.message->in_flight.id) == nullptr) return false;
     if (state.world.config.time_mode == sim::TimeMode::Manual) return state.session.waits_for_user();
-    const sim::Timing& timing = state.world.config.timing;
-    return state.message->landed_at - state.session.now() <= std::max(timing.election.min, timing.latency.max);
+    const sim::Time max_wait = std::max(sim::election_timeouts(state.world).min, state.world.config.timing.latency.max);
+    return state.message->landed_at - state.session.now() <= max_wait;
 }
 
 template <class Target>
