@@ -31,7 +31,7 @@ std::string comparable_command(const std::string& command) {
         text, [](char c) { return c == '<' || c == ':'; }, '=');
     std::erase_if(text, [](char c) { return std::string_view(" ,-()[]{}").find(c) != std::string_view::npos; });
     text.erase(std::unique(text.begin(), text.end(), [](char a, char b) { return a == '=' && b == '='; }), text.end());
-    return text;
+    return text == "nop" ? "noop" : text;
 }
 
 } // namespace
