@@ -104,6 +104,24 @@ TEST_F(SetupPage, starts_with_the_pasted_names_indexes_and_crashes) {
     EXPECT_FALSE(ui.world().servers[2].up);
 }
 
+TEST_F(SetupPage, answers_pasted_tables_as_they_are_meant) {
+    ui.apply(app::OpenPastedText{"S1: 2 2 4\nS2: 2 2\nS3: 2 2 4\nS4: 2 (crashed)\nS5: 2"});
+    EXPECT_EQ(practice::electable_nodes(editor().logs()), (raft::NodeSet{0, 2}));
+    ui.apply(app::OpenPastedText{"S1: 1 2 1\nS2: 1 2\nS3: 1"});
+    EXPECT_THAT(answer_to("possible"), HasSubstr("In S1’s log the term decreases"));
+    ui.apply(app::OpenPastedText{"| i | 1 | 2 | 3 |\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | 1 | 3 |\n| S3 | 1 | | |"});
+    EXPECT_TRUE(ui.exists("exam.play_origin"));
+    ui.apply(app::OpenPastedText{"index: 19 20 21 22\nS1: 3 3 4 4\nS2: 3 3 4\nS3: 3 3"});
+    EXPECT_THAT(answer_to("safe"), HasSubstr("Entry 21 of term 4 is safe"));
+}
+
+TEST_F(SetupPage, does_not_start_with_a_vote_for_a_removed_node) {
+    fill_field(ui, "term_A", "4");
+    ui.choose({"vote_A", "for_E", "exam.remove_node"});
+    EXPECT_FALSE(ui.enabled("exam.start"));
+    EXPECT_THAT(ui.program().screen().spoken_text(), HasSubstr("a node of the cluster"));
+}
+
 TEST_F(SetupPage, compares_pasted_commands_until_the_log_is_edited) {
     ui.apply(app::OpenPastedText{"S1: 1 a←4, 3 b←2\nS2: 1 a←4, 3 b←7\nS3: 1 a←4"});
     fill_field(ui, "timeout_B", "100");
