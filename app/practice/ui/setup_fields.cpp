@@ -64,6 +64,18 @@ void label_before_field(const Style& style, std::string_view key) {
     ImGui::SameLine();
 }
 
+// Adds an item of this width. Its text is centered, and shrinks to fit.
+void column_heading(const Style& style, std::string_view words, float width) {
+    const float size = style.em * (style.presenting ? kNormal : kSmall);
+    ImGui::Dummy({width, std::round(1.3F * size)});
+    const std::string text(words);
+    const render::TextFormat format{size, render::Weight::Regular, render::Align::Center, style.theme.muted_text};
+    render::Scene scene;
+    render::write_centered(scene, item_rect().center(), text,
+                           render::fitted(format, text, width + ImGui::GetStyle().ItemSpacing.x / 2));
+    render::paint(scene, *ImGui::GetWindowDrawList(), style.fonts);
+}
+
 std::string duration_hint(const sim::Range& range) {
     const std::string text = render::milliseconds(range);
     return text.substr(0, text.find(' ')); // the unit stands beside the field
@@ -172,39 +184,31 @@ void SetupFields::choose_columns() {
 }
 
 void SetupFields::draw_headings() {
-    const float size = style_.em * (style_.presenting ? kNormal : kSmall);
-    const float line_height = std::round(1.3F * size);
     const float gap = ImGui::GetStyle().ItemSpacing.x;
-    const ImVec2 corner = ImGui::GetCursorScreenPos();
-    const render::TextFormat format{size, render::Weight::Regular, render::Align::Center, style_.theme.muted_text};
-    render::Scene scene;
-    render::Point at{0, line_height / 2};
-    const auto heading = [&](std::string_view words, float width) {
-        const std::string text(words);
-        render::write_centered(scene, {at.x + width / 2, at.y}, text, render::fitted(format, text, width + gap / 2));
-        at.x += width + gap;
-    };
-    const auto state_headings = [&] {
-        heading(style_.text("logs.term"), columns_.term);
-        heading("votedFor", columns_.vote);
-        heading(style_.text("situation.timeout"), columns_.timeout);
-    };
-    heading(style_.text("situation.name"), columns_.name);
-    const float log_x = at.x;
+    column_heading(style_, style_.text("situation.name"), columns_.name);
+    ImGui::SameLine();
+    const float log_x = ImGui::GetCursorPosX();
     for (std::size_t i = 0; i < columns_.entry_count; ++i) {
-        at.x = log_x + kEntryInset * style_.em / 2 + gap / 2 + columns_.entry * static_cast<float>(i);
-        heading(std::to_string(form_.assumed_entries + i + 1), columns_.entry - gap);
+        ImGui::SetCursorPosX(log_x + kEntryInset * style_.em / 2 + gap / 2 + columns_.entry * static_cast<float>(i));
+        column_heading(style_, std::to_string(form_.assumed_entries + i + 1), columns_.entry - gap);
+        ImGui::SameLine();
     }
-    at.x = log_x;
-    heading(columns_.entry_count == 0 ? style_.text("situation.log_heading") : "", columns_.log);
-    if (!columns_.has_two_lines) state_headings();
-    heading(style_.text("situation.up"), columns_.up);
-    if (columns_.has_two_lines) {
-        at = {log_x, at.y + line_height};
-        state_headings();
+    ImGui::SetCursorPosX(log_x);
+    column_heading(style_, columns_.entry_count == 0 ? style_.text("situation.log_heading") : "", columns_.log);
+    ImGui::SameLine();
+    if (!columns_.has_two_lines) {
+        draw_state_headings();
+        ImGui::SameLine();
     }
-    render::paint(scene, *ImGui::GetWindowDrawList(), style_.fonts, {corner.x, corner.y});
-    ImGui::Dummy({1, at.y + line_height / 2});
+    column_heading(style_, style_.text("situation.up"), columns_.up);
+}
+
+void SetupFields::draw_state_headings() {
+    column_heading(style_, style_.text("logs.term"), columns_.term);
+    ImGui::SameLine();
+    column_heading(style_, "votedFor", columns_.vote);
+    ImGui::SameLine();
+    column_heading(style_, style_.text("situation.timeout"), columns_.timeout);
 }
 
 void SetupFields::draw_node_row(raft::NodeId node) {
@@ -239,6 +243,8 @@ void SetupFields::draw_node_row(raft::NodeId node) {
     ImGui::PopStyleVar();
     name_item(spoken_name("situation.up", node));
     if (columns_.has_two_lines) {
+        ImGui::SetCursorPosX(log_x);
+        draw_state_headings();
         ImGui::SetCursorPosX(log_x);
         state_fields();
         ImGui::Spacing();

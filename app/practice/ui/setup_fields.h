@@ -37,6 +37,7 @@ class SetupFields {
     void draw_name_choices();
     void draw_text_box();
     void draw_headings();
+    void draw_state_headings();
     void draw_node_row(raft::NodeId node);
     void draw_log_field(raft::NodeId node);
     void draw_entries(raft::NodeId node, const practice::Terms& terms, render::Rect field);
