@@ -23,15 +23,20 @@ std::optional<Obstacle> obstacle_between(const Logs& logs, NodeId a, NodeId b) {
     return std::nullopt;
 }
 
+// Returns the words and numbers of a command with one space between them: "x 1" for "X <- 1" and for "set x=1".
 std::string comparable_command(const std::string& command) {
-    std::string text = file::normalize_name(command);
+    constexpr std::string_view kSeparators = " ,./-<:=()[]{}";
+    std::string text;
+    for (const char c : file::normalize_name(command)) {
+        if (kSeparators.find(c) == std::string_view::npos) {
+            text += c;
+        } else if (!text.empty() && text.back() != ' ') {
+            text += ' ';
+        }
+    }
+    if (text.ends_with(' ')) text.pop_back();
     if (text.starts_with("set ")) text.erase(0, 4);
-    // "x<-1", "x := 1" and "x=1" become equal.
-    std::ranges::replace_if(
-        text, [](char c) { return c == '<' || c == ':'; }, '=');
-    std::erase_if(text, [](char c) { return std::string_view(" ,-()[]{}").find(c) != std::string_view::npos; });
-    text.erase(std::unique(text.begin(), text.end(), [](char a, char b) { return a == '=' && b == '='; }), text.end());
-    return text == "nop" ? "noop" : text;
+    return text == "nop" || text == "no op" ? "noop" : text;
 }
 
 } // namespace

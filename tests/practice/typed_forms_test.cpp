@@ -141,10 +141,10 @@ TEST(TypedForms, have_a_node_down_only_if_they_plainly_say_so) {
 
 TEST(TypedForms, have_their_commands_compared_in_every_notation) {
     for (const char* text :
-         {"1 x←1\n1 x←2", "1 add x\n1 mov x", "S1: 1:x 1:y\nS2: 1:y", "1 x1=2\n1 x=12", "S1: 1:101 1:103\nS2: 1:102",
-          "S1 [{Term:1 Command:5} {Term:1 Command:7}]\nS2 [{Term:1 Command:6}]"})
+         {"1 x←1\n1 x←2", "1 add x\n1 mov x", "S1: 1:x 1:y\nS2: 1:y", "1 x1=2\n1 x=12", "1 x=y-1\n1 x=y1",
+          "S1: 1:101 1:103\nS2: 1:102", "S1 [{Term:1 Command:5} {Term:1 Command:7}]\nS2 [{Term:1 Command:6}]"})
         EXPECT_TRUE(obstacle_of_commands(typed(text))) << text;
-    for (const char* text : {"1 x←1\n1 X = 1", "1 nop\n1 no-op", "1 x←1\n2 x←2", "1:1 2:1\n1:1",
+    for (const char* text : {"1 x←1\n1 X = 1", "1 nop\n1 no-op", "1 x←1\n2 x←2", "1:1 2:1\n1:1", "1:1 2:1\n(1,1) (2,1)",
                              "1 (committed) 1 (committed)\n1 (uncommitted)"})
         EXPECT_FALSE(obstacle_of_commands(typed(text))) << text;
 }
