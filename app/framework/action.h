@@ -263,6 +263,7 @@ enum class StepKind { Election, Commit, RoleChange, Fault, Message };
 struct RememberStepKind {
     StepKind kind = StepKind::Election;
 };
+struct BlankScreen {}; // Stops all motion and turns the window black, until the next key or click.
 struct DismissNotice {};
 struct ClosePanel {};  // Closes a collapsed panel that was opened temporarily.
 struct DismissHint {}; // Dismisses the hint about what to watch in a scenario.
@@ -305,7 +306,7 @@ using ViewAction =
                  ShowTimeRange, FilterLane, ShowHeartbeats, ShowAllMessages, ShowLogsFrom, ToggleMinorEvents,
                  ToggleEventExpanded, ToggleRuleExpanded, TogglePropertyExpanded, RememberStepKind, DismissNotice,
                  ClosePanel, DismissHint, ShowNotice, ZoomToNode, Compare, SelectNext, HideClients, ShowAllClients,
-                 SetLineTool, RequestForm, HoldRequest, ShowLogTable, ToggleVariables, OpenMessage>;
+                 SetLineTool, RequestForm, HoldRequest, ShowLogTable, ToggleVariables, OpenMessage, BlankScreen>;
 
 // --- Lesson actions, handled by the LessonPlayer of Document ---
 // Pages take ContinueLesson, LessonBack and ChooseAnswer too, as the keys for "next", "back" and the digits.

@@ -185,6 +185,7 @@ CommandState Program::command_state() const {
                        .has_lesson = lesson() != nullptr,
                        .is_on_page = is_on_page(),
                        .has_own_picture = !screen().picture_name().empty()};
+    state.is_presenting = settings().presenting;
     state.page_commands = screen().own_commands();
     if (!is_on_page()) {
         state.lesson = lesson();
@@ -197,6 +198,12 @@ CommandState Program::command_state() const {
 
 void Program::frame(double seconds) {
     input_queue_.after_new_frame();
+    if (view_state_.is_blank) {
+        ImGui::GetForegroundDrawList()->AddRectFilled({0, 0}, ImGui::GetIO().DisplaySize, IM_COL32_BLACK);
+        ImGui::SetMouseCursor(ImGuiMouseCursor_None);
+        view_state_.is_blank = !ends_blank_screen();
+        return;
+    }
     if (film_) continue_recording();
     if (search_) continue_search();
     const double elapsed = std::clamp(seconds, 0.0, kMaxFrameSeconds);
@@ -265,6 +272,7 @@ bool Program::refresh_storage(double seconds) {
 }
 
 double Program::seconds_until_change() const {
+    if (view_state_.is_blank) return std::numeric_limits<double>::infinity();
     const bool is_busy = film_ || (search_ && search_->is_running()) || course_.lacks_picture();
     const bool has_hover_changed = text_.symbols.hovered != text_.symbols.last_hovered;
     if (is_busy || has_hover_changed) return 0;
@@ -273,6 +281,7 @@ double Program::seconds_until_change() const {
 }
 
 bool Program::idle(double seconds) {
+    if (view_state_.is_blank) return false;
     const bool changed = seconds >= seconds_until_change();
     const bool has_reloaded = refresh_storage(seconds);
     advance(seconds);

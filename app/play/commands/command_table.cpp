@@ -53,6 +53,7 @@ Outcome go_forward(const CommandState& state) {
 }
 
 Outcome go_backward(const CommandState& state) {
+    if (state.view_state.dialog == Dialog::ShowOfHands) return {{ShowDialog{Dialog::None}}};
     if (!state.lesson_in_control() && !state.is_on_page) return previous_event(state);
     return state.is_repeat ? Outcome{} : lesson_back(state);
 }
@@ -60,6 +61,10 @@ Outcome go_backward(const CommandState& state) {
 Outcome show_of_hands(const CommandState& state) {
     return only_if(state.lesson != nullptr && state.lesson->is_asking(), ShowDialog{Dialog::ShowOfHands},
                    "keys.why_no_question");
+}
+
+Outcome blank_screen(const CommandState& state) {
+    return only_if(state.is_presenting, BlankScreen{}, "keys.why_not_presenting");
 }
 
 Outcome show_practice(const CommandState&) {
@@ -312,13 +317,14 @@ Outcome escape(const CommandState& state) {
     return {};
 }
 
+constexpr unsigned kClickerTraits = WorksOnPages | WorksInShowOfHands;
 constexpr unsigned kTextSizeTraits = Repeats | WorksInHelp;
 
 // In the order of the help.
 constexpr auto kCommands = std::to_array<CommandInfo>({
     {Command::PlayOrPause, {"Space"}, "keys.play", "", play_or_pause},
-    {Command::Next, {"→", "PgDn"}, "keys.next", "", go_forward, Repeats | WorksOnPages, "→  PgDn"},
-    {Command::Previous, {"←", "PgUp"}, "keys.previous", "", go_backward, Repeats | WorksOnPages, "←  PgUp"},
+    {Command::Next, {"→", "PgDn"}, "keys.next", "", go_forward, Repeats | kClickerTraits, "→  PgDn"},
+    {Command::Previous, {"←", "PgUp"}, "keys.previous", "", go_backward, Repeats | kClickerTraits, "←  PgUp"},
     {Command::NextOfKind, {"Shift →"}, "keys.next_of_kind", "menu.next_of_kind", next_of_kind, Repeats, "Shift → ←"},
     {Command::PreviousOfKind,
      {"Shift ←"},
@@ -387,6 +393,7 @@ constexpr auto kCommands = std::to_array<CommandInfo>({
     {Command::TogglePanels, {"F9"}, "keys.fold", "menu.fold", always<TogglePanels>, WorksOnPages},
     {Command::FullScreen, {"F11"}, "keys.full_screen", "menu.full_screen", always<ToggleFullScreen>, WorksInHelp},
     {Command::Present, {"P"}, "keys.present", "menu.present", always<TogglePresenting>, WorksInHelp},
+    {Command::Blank, {"."}, "keys.blank", "", blank_screen, kClickerTraits},
     {Command::Theme, {"D"}, "keys.theme", "menu.theme", always<SwitchTheme>, WorksInHelp},
     {Command::Language, {"L"}, "keys.language", "", always<SwitchLanguage>, WorksInHelp},
     {Command::TextLarger,
@@ -470,6 +477,13 @@ const CommandInfo* command_of_key(std::string_view key) {
     const auto found = std::ranges::find_if(
         kCommands, [&](const CommandInfo& entry) { return std::ranges::find(entry.keys, key) != entry.keys.end(); });
     return found == kCommands.end() ? nullptr : &*found;
+}
+
+const CommandInfo* command_of_key(std::string_view key, const CommandState& state) {
+    const CommandInfo* command = command_of_key(key);
+    const bool has_bookmarks = !state.is_on_page && !state.lesson_in_control();
+    if (command == &info(Command::Bookmark) && state.is_presenting && !has_bookmarks) return &info(Command::Blank);
+    return command;
 }
 
 std::vector<KeyGroup> key_groups() {

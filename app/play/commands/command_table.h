@@ -82,6 +82,7 @@ enum class Command : std::uint8_t {
     TogglePanels,
     FullScreen,
     Present,
+    Blank,
     Theme,
     Language,
     TextLarger,
@@ -122,6 +123,7 @@ struct CommandState {
     bool is_repeat = false;                  // the key is being held down
     std::vector<Command> page_commands = {}; // see Screen::own_commands
     const history::MessageJourney* message = nullptr; // of the card that the user has opened
+    bool is_presenting = false;
 
     // Returns whether the lesson, rather than the user, decides what comes next.
     bool lesson_in_control() const { return lesson != nullptr && !lesson->taken_over(); }
@@ -135,12 +137,13 @@ struct Outcome {
 Outcome unavailable(std::string_view why_not, std::vector<std::pair<std::string, std::string>> values = {});
 
 enum CommandTrait : unsigned {
-    Repeats = 1,          // while its key is held down
-    WorksInHelp = 2,      // while the help is open
-    WorksInDialogs = 4,   // while another dialog is open
-    ChangesCluster = 8,   // needs the simulator, so it is unavailable in an imported trace
-    WorksOnPages = 16,    // on screens that show no run; WorksInHelp implies this
-    WorksOnPictures = 32, // on pages that have a picture of their own
+    Repeats = 1,             // while its key is held down
+    WorksInHelp = 2,         // while the help is open
+    WorksInDialogs = 4,      // while another dialog is open
+    ChangesCluster = 8,      // needs the simulator, so it is unavailable in an imported trace
+    WorksOnPages = 16,       // on screens that show no run; WorksInHelp implies this
+    WorksOnPictures = 32,    // on pages that have a picture of their own
+    WorksInShowOfHands = 64, // it is on a clicker
 };
 
 struct CommandInfo {
@@ -165,6 +168,8 @@ struct CommandInfo {
 std::span<const CommandInfo> all_commands();
 const CommandInfo& info(Command command);
 const CommandInfo* command_of_key(std::string_view key);
+// This overload allows for B, which some clickers send to blank the screen.
+const CommandInfo* command_of_key(std::string_view key, const CommandState& state);
 
 // A heading of the help and of docs/keys.md, with the first command of each row below it.
 struct KeyGroup {

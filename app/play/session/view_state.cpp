@@ -235,6 +235,7 @@ void apply(ViewState& view_state, const ViewAction& action) {
                 view_state.log_table = show.visible;
                 if (!show.visible) set_open_message(view_state, {}); // the card needs the table
             },
+            [&](BlankScreen) { view_state.is_blank = true; },
             [&](ToggleVariables) {
                 view_state.shows_variables = !view_state.shows_variables || !view_state.shows_log_table;
                 if (!view_state.shows_log_table) view_state.log_table = true;

@@ -65,6 +65,7 @@ struct ViewState : RunView {
     std::optional<HelpPage> help_page;    // the page that the user chose
     PressedKey pressed_key;               // the last key pressed
     double seconds_since_key_press = kKeyDisplaySeconds;
+    bool is_blank = false; // see BlankScreen
     bool minor_events = false;
     StepKind step_kind = StepKind::Election;          // the kind of event that Shift+arrow steps to
     std::optional<raft::Rule> expanded_rule;          // in the summary of Figure 2

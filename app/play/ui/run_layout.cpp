@@ -212,15 +212,15 @@ void RunLayout::lay_out_card() {
                         size_.y < kMaxHeight * style_.em && size_.x > kMinAspectRatio * size_.y;
     CardSpace space{size_.x, size_.y};
     if (beside) space = {std::round(kWidthFraction * size_.x), size_.y - used_height(), true};
-    Strip card = make_strip("###lesson_card", memory_.lesson_card.plan(style_, context_, space),
-                            style_.theme.background, beside ? Edge::None : Edge::Top, [this](const auto& plan) {
+    const LessonCardPlan card_plan = memory_.lesson_card.plan(style_, context_, space);
+    Strip card = make_strip("###lesson_card", card_plan, style_.theme.background, beside ? Edge::None : Edge::Top,
+                            [this](const auto& plan) {
                                 lesson_card(style_, context_, plan, focus_request_ == Region::LessonCard, actions_);
                             });
     if (context_.view_state.dialog == Dialog::ShowOfHands && context_.lesson->is_asking()) {
-        card = make_strip("###hands_window",
-                          memory_.hands_dialog.plan(style_, context_, {space.width, space.height}, beside),
+        card = make_strip("###hands_window", memory_.hands_dialog.plan(style_, context_, space, card_plan),
                           style_.theme.surface, beside ? Edge::Left : Edge::Top,
-                          [this](const auto& plan) { memory_.hands_dialog.show(style_, plan, actions_); });
+                          [this](const auto& plan) { memory_.hands_dialog.show(style_, context_, plan, actions_); });
     }
     card.region = Region::LessonCard;
     if (beside) {

@@ -8,7 +8,7 @@
 #include "app/framework/ui/screen.h"
 #include "app/framework/ui/style.h"
 #include "app/play/panel_data/panel_data.h"
-#include "app/play/ui/dialogs/hands_dialog.h"
+#include "app/play/ui/lesson/hands_dialog.h"
 #include "app/play/ui/lesson/lesson_card.h"
 #include "app/play/ui/responsive_layout.h"
 #include "app/play/ui/shared/run_context.h"

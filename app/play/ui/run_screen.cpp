@@ -410,6 +410,8 @@ bool RunScreen::apply(const Action& action, Actions& consequences) {
         const std::string text = write_run_as_lesson(document_.session().scenario(), save->title, settings().language);
         consequences.emplace_back(
             OfferTextFile{.file_name = file_stem(save->title) + ".json", .text = text, .is_new_lesson = true});
+    } else if (action.is<ContinueLesson>() && view_state_.dialog == Dialog::ShowOfHands) {
+        consequences = memory_.hands_dialog.reveal();
     } else if (const auto lesson_action = action.as<LessonAction>()) {
         if (lesson() == nullptr) {
             handle_after_lesson(*lesson_action, consequences);

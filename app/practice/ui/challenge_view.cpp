@@ -53,11 +53,27 @@ bool needs_compact_panel(const Style& style, const practice::Attempt& attempt) {
            ImGui::GetContentRegionAvail().y < move_list_height(style, attempt) + style.em * kHeightAroundMoves;
 }
 
-// A narrow picture has space only for the table of logs, so its ring of nodes gets the width 0.
-float ring_width_beside_table(const Style& style, float picture_width) {
-    constexpr float kMinWidthForBoth = 44; // em
+struct ClusterAreas {
+    render::Rect ring = {}; // empty if there is space only for the table
+    render::Rect table = {};
+};
+
+// The table of logs is beside the ring or, in a narrow picture, below it.
+ClusterAreas ring_and_table_areas(const Style& style, render::Rect area) {
+    // In em.
+    constexpr float kMinWidthForBoth = 44;
+    constexpr float kMinHeightForBoth = 26;
     constexpr float kRingShare = 0.54F;
-    return picture_width < style.em * kMinWidthForBoth ? 0 : std::round(picture_width * kRingShare);
+    const auto table_from = [&](float x, float y) {
+        return render::Rect{x + style.em / 2, y, area.width - x - style.em, area.height - y};
+    };
+    if (area.width >= style.em * kMinWidthForBoth) {
+        const float width = std::round(area.width * kRingShare);
+        return {{0, 0, width, area.height}, table_from(width, 0)};
+    }
+    if (area.height < style.em * kMinHeightForBoth) return {.table = table_from(0, 0)};
+    const float height = std::round(area.height * kRingShare);
+    return {{0, 0, area.width, height}, table_from(0, height)};
 }
 
 } // namespace
@@ -125,15 +141,14 @@ render::Scene ChallengeView::cluster_scene(const Parts& parts, render::Rect area
     if (is_solved && !is_compact_ && !has_table)
         view.violation = violation_marks(player_.history(), world, style_.catalog);
 
-    const float ring_width = has_table ? ring_width_beside_table(style_, area.width) : area.width;
+    const ClusterAreas areas = has_table ? ring_and_table_areas(style_, area) : ClusterAreas{.ring = area};
     render::Scene scene;
-    if (ring_width > 0) scene = render::stage_scene(world, view, {0, 0, ring_width, area.height}, node_positions_);
+    if (areas.ring.width > 0) scene = render::stage_scene(world, view, areas.ring, node_positions_);
     if (has_table) {
         view.visible = {};
         if (playback_.turn() > 0 && !playback_.is_between_turns())
             view.variables_before_step = render::variables_of(player_.turns()[playback_.turn() - 1].attempt.world());
-        const render::Scene table = render::challenge_log_table(
-            world, view, {ring_width + style_.em / 2, 0, area.width - ring_width - style_.em, area.height});
+        const render::Scene table = render::challenge_log_table(world, view, areas.table);
         scene.shapes.insert(scene.shapes.end(), table.shapes.begin(), table.shapes.end());
         scene.hits.insert(scene.hits.end(), table.hits.begin(), table.hits.end());
     }

@@ -70,13 +70,6 @@ float text_size_of(const Style& style, const CardBody& body, float size) {
     return style.touch_size > 0 && !body.choices.empty() ? std::max(size, kNormalText) : size;
 }
 
-// Chooses how the card's text shows nodes: as plain text, as symbols without roles, or as symbols with their roles.
-SymbolScope card_symbols(const Style& style, const RunContext& context) {
-    if (!context.lesson->lesson().lesson.has_symbols) return {style, 0};
-    if (context.lesson->compiled_step().hidden.contains("roles")) return {style, context.world.node_count()};
-    return {style, context.world};
-}
-
 // `size` is relative to Style::em.
 render::Paragraph layout_card_paragraph(const Style& style, const CardParagraph& paragraph, float size, float width) {
     const float scale = paragraph.small || paragraph.muted ? kSecondaryTextScale : 1;
@@ -397,6 +390,12 @@ void draw_body(const Style& style, const CardBody& body, float size, float width
 
 } // namespace
 
+SymbolScope card_symbols(const Style& style, const RunContext& context) {
+    if (!context.lesson->lesson().lesson.has_symbols) return {style, 0};
+    if (context.lesson->compiled_step().hidden.contains("roles")) return {style, context.world.node_count()};
+    return {style, context.world};
+}
+
 // Finds the largest text size at which the longest step fits, and caches it in `measurement_` with that step's height.
 void LessonCard::measure(const Style& style, const RunContext& context, const CardSpace& space) {
     const CardLanguages& languages = context.card_languages;
@@ -433,9 +432,11 @@ void LessonCard::measure(const Style& style, const RunContext& context, const Ca
         std::round(std::min(measurement_.body_height, max_body_height(kMaxHeightFractionForLargeText)));
 }
 
-// Returns the largest text size at which this step fits in the space of the longest one.
+// Returns the largest text size at which this step fits in the space of the longest one. On a projector, all steps
+// have the size of the longest one, because a change of size distracts the class.
 float LessonCard::fitting_text_size(const Style& style, const CardBody& body, float width,
                                     float reserved_height) const {
+    if (style.presenting) return measurement_.text_size;
     for (const TextSize& size : kTextSizes) {
         if (size.em <= measurement_.text_size) break;
         if (body_height(style, body, size.em, width) + reserved_height <= measurement_.body_height) return size.em;

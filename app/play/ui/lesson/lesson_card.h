@@ -3,6 +3,7 @@
 #pragma once
 
 #include "app/framework/action.h"
+#include "app/framework/ui/sentence_symbols.h"
 #include "app/framework/ui/style.h"
 #include "app/play/ui/lesson/lesson_buttons.h"
 #include "app/play/ui/shared/run_context.h"
@@ -52,6 +53,9 @@ class LessonCard {
 
     Measurement measurement_;
 };
+
+// Chooses how the card's text shows nodes: as plain text, as symbols without roles, or as symbols with their roles.
+SymbolScope card_symbols(const Style& style, const RunContext& context);
 
 // Fills the current ImGui window, which must have the planned size. If `focus` is true, the first choice or the Next
 // button gets the keyboard focus.

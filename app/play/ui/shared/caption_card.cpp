@@ -62,7 +62,8 @@ CaptionLayout layout_caption(const Style& style, const Caption& caption, const C
     layout.has_note = !plan.is_subtitle || height_of(caption.text, kNormal) + note_height <= free_height;
     if (layout.has_note) free_height -= note_height;
 
-    const float largest = plan.is_compact ? kTitle : render::kHugeText;
+    // On a projector, short captions are not enlarged, so that the text keeps its size from step to step.
+    const float largest = plan.is_compact || style.presenting ? kTitle : render::kHugeText;
     const float smallest = plan.is_subtitle ? layout.note_size : kNormal;
     for (const float size : {largest, kTitle, (kNormal + kTitle) / 2, kNormal, smallest}) {
         layout.text_size = size;

@@ -54,11 +54,16 @@ bool is_navigation_key(ImGuiKey key) {
     return std::ranges::find(kKeys, key) != kKeys.end();
 }
 
+// The fields of a show of hands take only digits, so they leave the keys of a clicker alone.
+bool is_typing_text(const ViewState& view_state) {
+    return ImGui::GetIO().WantTextInput && view_state.dialog != Dialog::ShowOfHands;
+}
+
 // Returns whether a text field, an open menu or the focused control consumes the key.
 bool is_captured(ImGuiKey key, const CommandState& state) {
     const ViewState& view_state = state.view_state;
     const ImGuiKeyChord modifiers = ImGui::GetIO().KeyMods;
-    const bool typing = ImGui::GetIO().WantTextInput;
+    const bool typing = is_typing_text(view_state);
     // Escape may have closed the menu at the start of this frame.
     if (key == ImGuiKey_Escape) return view_state.menu_open || (typing && view_state.dialog == Dialog::None);
     const bool is_function_key = key >= ImGuiKey_F1 && key <= ImGuiKey_F12;
@@ -76,6 +81,15 @@ bool is_captured(ImGuiKey key, const CommandState& state) {
     return has_focus && (modifiers & (ImGuiMod_Ctrl | ImGuiMod_Alt)) == 0 && is_navigation_key(key);
 }
 
+bool works_in(Dialog dialog, const CommandInfo& command) {
+    switch (dialog) {
+        case Dialog::None: return true;
+        case Dialog::Help: return (command.traits & WorksInHelp) != 0;
+        case Dialog::ShowOfHands: return (command.traits & (WorksInDialogs | WorksInShowOfHands)) != 0;
+        default: return (command.traits & WorksInDialogs) != 0;
+    }
+}
+
 // Adds the actions of the command that is bound to `key`, which is a name such as "Ctrl S".
 void handle_key(std::string key, bool repeated, CommandState state, Actions& actions) {
     const std::string pressed_key = key;
@@ -87,10 +101,9 @@ void handle_key(std::string key, bool repeated, CommandState state, Actions& act
         state.digit = static_cast<std::size_t>(without_modifiers.front() - '0');
         key.replace(key.size() - 1, 1, "1 … 9");
     }
-    const CommandInfo* command = command_of_key(key);
+    const CommandInfo* command = command_of_key(key, state);
     if (command == nullptr || (repeated && (command->traits & Repeats) == 0)) return;
-    const unsigned required_trait = state.view_state.dialog == Dialog::Help ? WorksInHelp : WorksInDialogs;
-    if (state.view_state.dialog != Dialog::None && (command->traits & required_trait) == 0) return;
+    if (!works_in(state.view_state.dialog, *command)) return;
     if (!command->works_on_screen(state)) return;
     if (!command->help.empty()) {
         actions.emplace_back(
@@ -122,7 +135,7 @@ Actions actions_of_keys(const CommandState& state) {
         const bool is_repeat = !ImGui::IsKeyPressed(key, false);
         handle_key(name, is_repeat, state, actions);
     });
-    if (ImGui::GetIO().WantTextInput || state.view_state.menu_open) return actions;
+    if (is_typing_text(state.view_state) || state.view_state.menu_open) return actions;
     // Digits and punctuation are read as characters, because their keys differ between keyboard layouts.
     for (const ImWchar typed : ImGui::GetIO().InputQueueCharacters) {
         const bool is_letter = (typed >= 'a' && typed <= 'z') || (typed >= 'A' && typed <= 'Z');
@@ -146,6 +159,13 @@ bool is_anything_pressed() {
     for_each_pressed_key([&](ImGuiKey) { is_key_pressed = true; });
     return is_key_pressed || ImGui::IsMouseClicked(ImGuiMouseButton_Left) ||
            ImGui::IsMouseClicked(ImGuiMouseButton_Right);
+}
+
+bool ends_blank_screen() {
+    bool is_key_pressed = false;
+    for_each_pressed_key(
+        [&](ImGuiKey key) { is_key_pressed |= ImGui::IsKeyPressed(key, /*repeat=*/false) && !ImGui::IsLRModKey(key); });
+    return is_key_pressed || ImGui::IsMouseReleased(ImGuiMouseButton_Left);
 }
 
 void claim_tab_key(const ViewState& view_state) {

@@ -12,6 +12,9 @@ Actions actions_of_keys(const CommandState& state);
 bool is_pressed(Command command);
 // Returns whether any key or mouse button was pressed in this frame.
 bool is_anything_pressed();
+// Returns whether there was a click or a new key in this frame. Shift does not count, because some keyboards need it
+// for ".".
+bool ends_blank_screen();
 
 // Takes ownership of the Tab key, with which Dear ImGui would otherwise move to the next text field. Call in every
 // frame, inside a window.

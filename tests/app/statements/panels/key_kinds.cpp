@@ -61,8 +61,9 @@ void add_general_texts(Registry& registry) {
                             "app.saved", "app.way"});
     registry.general_texts({"keys.why_bookmark_led", "keys.why_choice", "keys.why_compare_led", "keys.why_fastest",
                             "keys.why_first_step", "keys.why_lesson*", "keys.why_no_message", "keys.why_no_panel",
-                            "keys.why_no_question", "keys.why_one_successor", "keys.why_redo", "keys.why_select*",
-                            "keys.why_slowest", "keys.why_still*", "keys.why_undo"});
+                            "keys.why_no_question", "keys.why_not_presenting", "keys.why_one_successor",
+                            "keys.why_redo", "keys.why_select*", "keys.why_slowest", "keys.why_still*",
+                            "keys.why_undo"});
 }
 
 void add_reasons_of_commands(Registry& registry) {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "app/framework/ui/style.h"
+#include "app/play/ui/lesson/lesson_card.h"
 #include "app/play/ui/shared/run_context.h"
 
 namespace app {
@@ -18,6 +19,7 @@ class HandsDialog {
         float height = 0;
         float width = 0; // of the contents
         std::string question;
+        float text_size = kNormal; // of the question, relative to Style::em
         float question_height = 0;
         std::vector<std::string> choices;
         std::size_t columns = 1;
@@ -27,14 +29,17 @@ class HandsDialog {
     };
 
     // The lesson must be asking. The counts stay until the dialog is planned for another question.
-    // A column beside the stage uses all of `space`, and a strip below it only part of its height.
-    Plan plan(const Style& style, const RunContext& context, ImVec2 space, bool is_column);
+    // The question has the size and the width that it has in the `card`.
+    Plan plan(const Style& style, const RunContext& context, const CardSpace& space, const LessonCardPlan& card);
     // Fills the current ImGui window, which must have the planned size.
-    void show(const Style& style, const Plan& plan, Actions& actions);
+    void show(const Style& style, const RunContext& context, const Plan& plan, Actions& actions);
+    // Returns the actions that close the dialog and go on with the choice of the class. After a tie, it has no choice.
+    Actions reveal() const;
 
   private:
     std::size_t current_round() const { return has_second_round_ ? 1 : 0; }
-    void draw_bar(const Style& style, std::size_t round, std::size_t choice, float available_width);
+    void draw_counter(const Style& style, std::size_t round, std::size_t choice);
+    void draw_bar(const Style& style, std::size_t round, std::size_t choice, float right) const;
     void draw_choices(const Style& style, const Plan& plan);
 
     std::string question_;                  // identifies the question of the counts
