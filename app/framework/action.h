@@ -500,8 +500,10 @@ struct ShowTopic {
 };
 struct ShowRun {}; // Returns from a page to the run that was shown last.
 struct OpenNextItem {};
+struct HandOverRun {}; // Returns from a run to the page that asks for one; see Screen::run_request.
 
-using NavigationAction = std::variant<GoBack, PushScreen, ReplaceScreen, ShowPlace, ShowTopic, ShowRun, OpenNextItem>;
+using NavigationAction =
+    std::variant<GoBack, PushScreen, ReplaceScreen, ShowPlace, ShowTopic, ShowRun, OpenNextItem, HandOverRun>;
 
 // The base of actions that a screen or a feature defines and handles by itself. They need no entry in this file.
 struct ScreenAction {};
@@ -515,6 +517,13 @@ struct TextFileSaved : ScreenAction { // Follows an OfferTextFile if the user ha
     std::string text;
     std::string path;
 };
+
+struct RunHandedOver : ScreenAction {}; // Follows HandOverRun. The run is the one that was shown last.
+
+// --- The two keys of a clicker, handled by the LecturePart of the top screen ---
+
+struct NextInLecture : ScreenAction {};
+struct PreviousInLecture : ScreenAction {};
 
 // --- Actions handled by the window ---
 

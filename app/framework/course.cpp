@@ -39,6 +39,7 @@ CourseItem read_item(const file::Fields& fields, const std::set<std::string_view
     if (fields["minutes"].present()) item.minutes = static_cast<int>(fields["minutes"].integer(1, kMaxMinutes));
     if (fields["core"].present()) item.is_core = fields["core"].boolean();
     if (fields["card"].present()) item.has_card = fields["card"].boolean();
+    if (fields["farewell"].present()) item.farewell = fields["farewell"].name("the id of a chapter");
     item.teaches = ideas_in(fields["teaches"]);
     item.needs = ideas_in(fields["needs"]);
     if (fields["chapters"].present()) {
@@ -49,7 +50,7 @@ CourseItem read_item(const file::Fields& fields, const std::set<std::string_view
     }
     for (const std::string_view kind : kinds) {
         if (!fields[kind].present()) continue;
-        fields.allow_only({kind, "minutes", "picture", "core", "card", "teaches", "needs", "chapters"});
+        fields.allow_only({kind, "minutes", "picture", "core", "card", "teaches", "needs", "chapters", "farewell"});
         item.kind = kind;
         item.id = fields[kind].text("an id");
     }

@@ -23,6 +23,7 @@ struct Topic {
 
     // Returns whether this is one of the topics of Learn, which show their core items first.
     bool is_subject() const { return place == "learn" && id != kCorePath; }
+    bool is_lecture_plan() const { return place == "teach"; }
     std::vector<const CourseItem*> items() const;
     // Returns the items that have a card on its page, in the order of that page.
     std::vector<const CourseItem*> cards() const;
@@ -53,9 +54,9 @@ class Course {
     // Returns the first item that teaches the idea.
     const CourseItem* lesson_about(std::string_view idea) const;
 
-    // Returns the item that follows, or nullptr at the end. A `list` such as a lecture plan decides the order if it has
-    // the item. Otherwise a core item leads along the core path, and any other one through the rest of its topic and
-    // then to the next topic.
+    // Returns the item that follows, or nullptr at the end. A `list` such as that of all scenarios decides the order if
+    // it has the item. Otherwise a core item leads along the core path, and any other one through the rest of its topic
+    // and then to the next topic.
     const CourseItem* after(const CourseItem* item, const Topic* list = nullptr) const;
     // Returns the item at which the user should continue the core path, or nullptr if all are done.
     const CourseItem* position_on_path() const;

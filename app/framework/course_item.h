@@ -33,9 +33,13 @@ struct CourseItem {
     std::vector<std::string> needs = {};
     // Maps an idea to the id of the chapter that teaches it, unless that is the lesson's first one.
     std::map<std::string, std::string, std::less<>> chapters = {};
+    // The id of a lesson's last chapter, if that only says goodbye to the reader. A lecture leaves it out.
+    std::string farewell = {};
 
     std::string key() const { return item_key(kind, id); }
 };
+
+using ScreenOrProblem = std::variant<std::shared_ptr<Screen>, file::Problem>;
 
 class ItemKind {
   public:
@@ -60,6 +64,8 @@ class ItemKind {
     virtual std::optional<sim::World> picture(const CourseItem& /*item*/) const { return std::nullopt; }
     // By default, the action opens the item's file.
     virtual Action action_to_open(const CourseItem& item, std::optional<std::size_t> chapter) const;
+    // Returns a new screen that shows the item in a lecture, whatever the user has done with it before.
+    virtual ScreenOrProblem lecture_screen(const CourseItem& item) const = 0;
 
     // Returns whether the progress file records that the user has opened or finished such an item.
     virtual bool counts_as_progress() const { return true; }

@@ -68,6 +68,9 @@ struct Feature {
     bool (*is_screen_parameter)(std::string_view name) = nullptr;
     FileTypes file_types = {};
     std::vector<Reminder> (*reminders)(const Workspace&, std::string_view place) = nullptr;
+    // Returns the actions that resume what a crash has interrupted, if anything. It is called at a start without a file
+    // or a link.
+    Actions (*resume)(const Workspace&) = nullptr;
     // Like Screen::apply, for the actions that the top screen has not taken. `top` is null before the first screen
     // opens.
     bool (*apply)(const Workspace&, const Screen* top, const Action&, Actions& consequences) = nullptr;

@@ -55,6 +55,14 @@ std::string idea_note(const ChallengePlayer& player, const Catalog& catalog) {
     return std::string(catalog.get(player.is_homework() ? "practice.idea_restart" : "practice.idea_restart_or_ask"));
 }
 
+// Returns the word of an answer that names the world's mistake.
+std::string guilty_suspect(const practice::Attempt& attempt) {
+    for (const raft::Mistake suspect : attempt.challenge().suspects) {
+        if (attempt.world().config.options.mistakes.contains(suspect)) return practice::write_suspect(suspect);
+    }
+    return {};
+}
+
 } // namespace
 
 ChallengePlayer::ChallengePlayer(const practice::Exercise& exercise, const practice::Answer& answer, bool is_homework,
@@ -163,25 +171,28 @@ void ChallengePlayer::play(const PlayerMove& move) {
     turns_.push_back(std::move(turn));
 }
 
-// Plays the move, unless it is a crux whose effect the student must predict first. `predicted` is that prediction.
-void ChallengePlayer::ask_or_play(Prediction click, std::optional<bool> predicted) {
+// Plays the move, unless it is a crux whose effect the student must predict first.
+void ChallengePlayer::ask_or_play(Prediction click) {
     if (click.move.move.kind != explore::Move::Kind::Deliver) return play(click.move);
     const raft::Message message = attempt().message_of(click.move)->message;
     const std::optional<std::size_t> crux = crux_of(click.move);
     const char* key = question_key(message, attempt().world().servers[message.to].node);
-    const bool needs_prediction =
-        crux && key != nullptr && !predicted.has_value() && !predicted_cruxes_.contains(*crux);
-    if (needs_prediction) {
-        click.question = in_all_languages(
-            *languages_,
-            [&](const Catalog& catalog) {
-                return catalog.fill(
-                    key, {{"from", catalog.names().of(message.from)}, {"to", catalog.names().of(message.to)}});
-            },
-            attempt().world().config.names);
-        prediction_ = std::move(click);
-        return;
-    }
+    const bool needs_prediction = crux && key != nullptr && !predicted_cruxes_.contains(*crux);
+    if (!needs_prediction) return deliver(click, std::nullopt);
+    click.question = in_all_languages(
+        *languages_,
+        [&](const Catalog& catalog) {
+            return catalog.fill(key,
+                                {{"from", catalog.names().of(message.from)}, {"to", catalog.names().of(message.to)}});
+        },
+        attempt().world().config.names);
+    prediction_ = std::move(click);
+}
+
+// `predicted` is the student's prediction, if there is one.
+void ChallengePlayer::deliver(const Prediction& click, std::optional<bool> predicted) {
+    const raft::Message message = attempt().message_of(click.move)->message;
+    const std::optional<std::size_t> crux = crux_of(click.move);
     // A node sends its reply before anything else, so the reply will get the next message number.
     const PlayerMove reply{
         {.kind = explore::Move::Kind::Deliver, .node = message.from, .message = attempt().message_count()}};
@@ -193,17 +204,15 @@ void ChallengePlayer::ask_or_play(Prediction click, std::optional<bool> predicte
         if (is_right) predicted_cruxes_.insert(*crux);
     }
     if (click.with_reply && expects_reply(message) && find_move(practice::write_move(reply)) == reply)
-        ask_or_play({.move = reply, .question = {}, .is_reply = true}, std::nullopt);
+        ask_or_play({.move = reply, .question = {}, .is_reply = true});
 }
 
 void ChallengePlayer::give(const std::string& word, bool with_reply) {
     if (prediction_) {
         if (word != "yes" && word != "no") return;
-        Prediction answered = std::move(*prediction_);
-        prediction_.reset();
-        ask_or_play(std::move(answered), word == "yes");
+        deliver(*std::exchange(prediction_, std::nullopt), word == "yes");
     } else if (const std::optional<PlayerMove> move = find_move(word)) {
-        ask_or_play({*move, {}, with_reply}, std::nullopt);
+        ask_or_play({*move, {}, with_reply});
     } else if (!guess(word)) {
         return;
     }
@@ -282,6 +291,7 @@ void ChallengePlayer::explain_last_click() {
 void ChallengePlayer::update() {
     hint_ = Hint::None;
     hinted_move_.reset();
+    plays_found_move_ = false;
     search_.reset();
     const file::Scenario scenario = attempt().scenario();
     run_.emplace(scenario.config, scenario.inputs);
@@ -318,6 +328,10 @@ void ChallengePlayer::ask_for_hint() {
         hint_ = Hint::Idea;
         return;
     }
+    find_next_move();
+}
+
+void ChallengePlayer::find_next_move() {
     // A new search might find another solution of the same length, and lead the student back and forth.
     const practice::Answer moves = answer();
     const auto [own, next] = std::ranges::mismatch(moves, solution_);
@@ -356,7 +370,51 @@ void ChallengePlayer::continue_search() {
     solution_ = answer();
     solution_.insert(solution_.end(), solution->moves.begin(), solution->moves.end());
     hinted_move_ = find_move(solution->moves.front());
+    if (plays_found_move_) give(solution->moves.front());
 }
+
+// --- Demonstrating a solution ---
+
+void ChallengePlayer::demonstrate_step() {
+    const lesson::Challenge& challenge = attempt().challenge();
+    if (prediction_) {
+        deliver(*std::exchange(prediction_, std::nullopt), std::nullopt);
+        update();
+    } else if (is_reading_code()) {
+        give(practice::write_line(challenge.wrong_line));
+    } else if (attempt().is_solved()) {
+        give(guilty_suspect(attempt()));
+    } else if (turns_.back().dead_end || hint_ == Hint::NoWay || (hint_ == Hint::Searching && is_search_slow())) {
+        return_to_solution();
+    } else {
+        if (hint_ != Hint::Searching) find_next_move();
+        plays_found_move_ = true;
+        if (hinted_move_) give(practice::write_move(*hinted_move_));
+    }
+}
+
+// Takes back the moves that have left the known solution.
+void ChallengePlayer::return_to_solution() {
+    while (turns_.size() > 1) {
+        const practice::Answer moves = answer();
+        if (std::ranges::mismatch(moves, solution_).in1 == moves.end()) break;
+        turns_.pop_back();
+    }
+    update();
+}
+
+std::optional<practice::Answer> model_answer(const practice::Exercise& exercise) {
+    const auto& challenge = std::get<lesson::Challenge>(exercise.task.what);
+    const practice::Attempt start(challenge, exercise.setup);
+    const std::optional<practice::Solution> solution = practice::solve(start);
+    if (!solution) return std::nullopt;
+    practice::Answer answer = solution->moves;
+    if (!challenge.code.empty()) answer.insert(answer.begin(), practice::write_line(challenge.wrong_line));
+    if (!challenge.suspects.empty()) answer.push_back(guilty_suspect(start));
+    return answer;
+}
+
+// --- Captions ---
 
 Caption caption_of(const ChallengePlayer::Reason& reason, std::string_view language) {
     return {localized_text(reason.sentence, language), localized_text(reason.rule, language),

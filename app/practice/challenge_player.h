@@ -92,6 +92,12 @@ class ChallengePlayer {
     const std::optional<practice::PlayerMove>& hinted_move() const { return hinted_move_; }
     void ask_for_hint();
 
+    // Makes hints and demonstrations follow this answer, as long as the moves so far are its first ones.
+    void follow(practice::Answer solution) { solution_ = std::move(solution); }
+    // For a lecture: takes the next step towards a solution. That may ask for a prediction, play the move that waits
+    // for one, or take back moves that lead nowhere. After other moves than its own, it first has to search.
+    void demonstrate_step();
+
     // Returns whether the explorer is looking for a hint or for the proof of a dead end.
     bool is_searching() const { return search_.has_value(); }
     // Most searches for a hint succeed within half a second. One that takes longer often finds nothing.
@@ -105,7 +111,10 @@ class ChallengePlayer {
     bool guess(const std::string& word);
     bool keeps_mistake_secret() const { return is_homework_ && hides_mistake(); }
     void play(const practice::PlayerMove& move);
-    void ask_or_play(Prediction click, std::optional<bool> predicted);
+    void ask_or_play(Prediction click);
+    void deliver(const Prediction& click, std::optional<bool> predicted);
+    void find_next_move();
+    void return_to_solution();
     void explain_new_turns();
     void explain_last_click();
     void update();
@@ -124,10 +133,14 @@ class ChallengePlayer {
     Reason reason_;
     lesson::Texts breakage_;
     Hint hint_ = Hint::None;
+    bool plays_found_move_ = false; // demonstrate_step() waits for the search
     std::optional<LiveSearch> search_;
     std::optional<practice::PlayerMove> hinted_move_;
     practice::Answer solution_; // the explorer's latest solution, including the moves before the hint
 };
+
+// Returns a whole answer that finishes the challenge, or nullopt if the explorer finds none.
+std::optional<practice::Answer> model_answer(const practice::Exercise& exercise);
 
 // What the screen says most prominently: the task, a question, a hint, or what decided the last move.
 Caption caption_of(const ChallengePlayer::Reason& reason, std::string_view language);

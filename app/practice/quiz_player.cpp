@@ -44,6 +44,11 @@ void QuizPlayer::give(const std::string& choice) {
     update();
 }
 
+void QuizPlayer::reveal() {
+    revealed_ = current_;
+    give(quiz().correct);
+}
+
 bool QuizPlayer::show_next() {
     if (given() == nullptr || number() == count()) return false;
     ++current_;

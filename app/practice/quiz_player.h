@@ -36,6 +36,9 @@ class QuizPlayer {
     const render::TermTable& table() const { return table_; }
 
     void give(const std::string& choice);
+    // Shows the right answer, although nobody has given one.
+    void reveal();
+    bool is_revealed() const { return revealed_ == current_; }
     // Returns false after the last question.
     bool show_next();
     // Goes to the question that `earlier` shows, if both players have the same answers.
@@ -49,6 +52,7 @@ class QuizPlayer {
     std::vector<practice::Quiz> quizzes_;
     practice::Answer answer_;
     std::size_t current_ = 0;
+    std::optional<std::size_t> revealed_; // the index of a question
     lesson::Texts reason_;
     lesson::Texts details_;
     std::optional<practice::PlayedRun> run_;

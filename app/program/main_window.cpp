@@ -61,6 +61,7 @@ void MainWindow::draw(const Style& style, const FrameContext& frame, Screen& scr
     ImGui::Begin("###raftarium", nullptr, kFlags | ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoBringToFrontOnFocus);
     ImGui::SetCursorPos({0, bar.height});
     if (state.is_on_page) claim_arrow_keys(state.view_state);
+    if (state.is_in_lecture) claim_remote_keys();
     const ScreenLayout layout = screen.draw(style, window, actions);
 
     ImGui::SetCursorPos({0, 0});

@@ -87,6 +87,11 @@ void Program::open_first_screen(Startup& startup) {
         apply(GoTo{*startup.at});
     }
     if (startup.question) apply(AskWhyNot{startup.question});
+    for (const Feature& feature : features()) {
+        if (!startup.may_resume || feature.resume == nullptr) continue;
+        for (const Action& action : feature.resume(workspace_))
+            apply(action);
+    }
 }
 
 void Program::follow_system_theme(bool dark) {
@@ -161,6 +166,7 @@ WindowContext Program::window_context(double seconds) const {
             .visit = visit(),
             .dialog = view_state_.dialog,
             .seconds = seconds,
+            .is_in_lecture = screen().lecture() != nullptr,
             .can_share = share_ != nullptr,
             .has_full_screen = has_full_screen_,
             .is_in_browser = downloads_files_};
@@ -186,6 +192,7 @@ CommandState Program::command_state() const {
                        .is_on_page = is_on_page(),
                        .has_own_picture = !screen().picture_name().empty()};
     state.is_presenting = settings().presenting;
+    state.is_in_lecture = screen().lecture() != nullptr;
     state.page_commands = screen().own_commands();
     if (!is_on_page()) {
         state.lesson = lesson();
@@ -212,8 +219,11 @@ void Program::frame(double seconds) {
     advance(elapsed);
     top.tick(style(), elapsed);
     course_.prepare_picture();
-    if (const CourseItem* item = top.item(); item != nullptr && course_.kind_of(*item).counts_as_progress())
+    if (top.lecture() != nullptr) {
+        top.lecture()->store_position(/*is_running=*/true);
+    } else if (const CourseItem* item = top.item(); item != nullptr && course_.kind_of(*item).counts_as_progress()) {
         lessons_.save_item(item->key(), top.is_finished());
+    }
 
     Actions actions = actions_of_keys(command_state());
     draw_window(elapsed, actions);
@@ -236,7 +246,8 @@ void Program::draw_window(double seconds, Actions& actions) {
     const FrameContext context{.menus = {window, workspace_, command_state()},
                                .dialogs = dialog_context(window),
                                .notices = {view_state_, run ? &*run : nullptr}};
-    window_.draw(style(), context, top, plan_top_bar(style(), top, can_go_back(), is_embedded_), actions);
+    const std::string_view run_request = run && last_page_.screen ? last_page_.screen->run_request() : "";
+    window_.draw(style(), context, top, plan_top_bar(style(), top, can_go_back(), is_embedded_, run_request), actions);
     accessibility_.end_frame(visit());
     // The buttons of a lesson change with its steps. If the focused one has gone, the lesson's card gets the focus.
     const bool is_in_lesson = view_state_.keyboard_focus && !is_on_page() && document().lesson_in_control();
@@ -291,6 +302,7 @@ bool Program::idle(double seconds) {
 
 std::optional<FileProblem> Program::close() {
     if (view_state_.tab != settings().tab) handle(SettingsAction(RememberTab{view_state_.tab}));
+    if (is_lecturing()) lecture_screen_->lecture()->store_position(/*is_running=*/false);
     return stack_.back().screen->leave();
 }
 
@@ -304,6 +316,7 @@ void Program::apply(const Action& action) {
 // Returns whether the top screen or a feature has taken the action.
 bool Program::offer_to_screen_and_features(const Action& action, Actions& consequences) {
     Screen* const top = stack_.empty() ? nullptr : stack_.back().screen.get();
+    if (top != nullptr && top->lecture() != nullptr && top->lecture()->apply(action, consequences)) return true;
     if (top != nullptr && top->apply(action, consequences)) return true;
     for (const Feature& feature : features()) {
         if (feature.apply != nullptr && feature.apply(workspace_, top, action, consequences)) return true;

@@ -65,6 +65,8 @@ class Program {
     UserStorage& storage() { return storage_; }
     const Course& course() const { return course_; }
     bool is_on_page() const { return &screen() != play_.run.get(); }
+    // Returns whether a lecture is being given. That includes a detour, such as a run that was opened from it.
+    bool is_lecturing() const { return lecture_screen_ != nullptr; }
     bool can_go_back() const { return stack_.size() > 1; }
     // Each entry of the stack has a number that is never used again. A browser keeps it in its history.
     int visit() const { return stack_.back().number; }
@@ -88,6 +90,8 @@ class Program {
     AccessibilityTree& accessibility() { return accessibility_; }
     // A link that opens the current view.
     ShareLink link() const { return screen().link(); }
+    // See Screen::address.
+    std::string address() const;
 
   private:
     Document& document() const { return play_.run->document(); }
@@ -121,6 +125,7 @@ class Program {
     std::shared_ptr<Screen> screen_of_place(const std::string& id);
     void open_page(const std::string& parameter);
     const CourseItem* next_item() const;
+    void follow_stack();
 
     // --- Opening (program_files.cpp) ---
 
@@ -204,6 +209,9 @@ class Program {
     };
     std::vector<Visit> stack_; // the last one is shown; a place may be in it several times
     int visit_count_ = 0;
+    Visit last_page_; // the topmost screen that has no title, such as a place; its screen may be null
+    std::shared_ptr<Screen> lecture_screen_; // the topmost screen of a lecture above that page
+    bool was_presenting_before_lecture_ = false;
     std::map<std::string, std::shared_ptr<Screen>> places_; // those that were opened, by id
     std::vector<WindowAction> window_actions_;
 

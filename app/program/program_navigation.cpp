@@ -20,7 +20,35 @@ void Program::change_stack(std::size_t count, std::shared_ptr<Screen> added) {
     if (auto run = std::dynamic_pointer_cast<RunScreen>(stack_.back().screen)) play_.run = std::move(run);
     if (is_on_page()) view_state_.keyboard_focus = false;
     stack_.back().screen->enter();
+    follow_stack();
     if (problem) show_error(view_state_, "error.recording", problem->message);
+}
+
+// A lecture lasts until a page covers it or it leaves the stack. It has presentation size, which is not saved.
+void Program::follow_stack() {
+    const std::shared_ptr<Screen> earlier_lecture = std::exchange(lecture_screen_, nullptr);
+    last_page_ = {};
+    for (const Visit& entry : stack_) {
+        if (entry.screen->lecture() != nullptr) {
+            lecture_screen_ = entry.screen;
+        } else if (entry.screen->title().empty()) {
+            last_page_ = entry;
+            lecture_screen_ = nullptr;
+        }
+    }
+    if (is_lecturing() == (earlier_lecture != nullptr)) return;
+    Settings changed = settings();
+    if (is_lecturing()) {
+        was_presenting_before_lecture_ = std::exchange(changed.presenting, true);
+    } else {
+        changed.presenting = was_presenting_before_lecture_;
+        earlier_lecture->lecture()->store_position(/*is_running=*/false);
+    }
+    settings_.override_with(std::move(changed));
+}
+
+std::string Program::address() const {
+    return is_lecturing() ? lecture_screen_->lecture()->address() : screen().address();
 }
 
 // Pops the obsolete screens from the top. If that empties the stack, returns the screen of their place.
@@ -70,9 +98,10 @@ void Program::open_page(const std::string& parameter) {
     show_error(view_state_, "error.link_part", parameter);
 }
 
-// Returns the item after the current one in the list from which the user came, such as a lecture plan. That list is the
-// topmost screen that is not an item itself.
+// Returns the item after the current one in the list from which the user came. That list is the topmost screen that is
+// not an item itself. A lecture has an order of its own.
 const CourseItem* Program::next_item() const {
+    if (is_lecturing()) return nullptr;
     const auto list = std::find_if(stack_.rbegin(), stack_.rend(),
                                    [](const Visit& earlier) { return earlier.screen->item() == nullptr; });
     const Topic* topic = list == stack_.rend() ? nullptr : list->screen->topic();
@@ -94,7 +123,11 @@ void Program::handle(const NavigationAction& action) {
                    [&](ShowRun) { push(play_.run); },
                    [&](OpenNextItem) {
                        if (const CourseItem* next = next_item()) return apply(course_.action_to_open(*next, 0));
-                       apply(screen().item() == nullptr ? Action(GoBack{}) : ShowPlace{screen().place()});
+                       const bool returns = screen().item() == nullptr || is_lecturing();
+                       apply(returns ? Action(GoBack{}) : ShowPlace{screen().place()});
+                   },
+                   [&](HandOverRun) {
+                       if (return_to(last_page_.number)) apply(RunHandedOver{});
                    },
                },
                action);

@@ -133,6 +133,8 @@ std::variant<Startup, std::string> prepare_startup(StartupRequest request) {
     if (const StartupError error = choose_first_screen(startup, request)) return *error;
     if (const StartupError error = override_settings(startup, request)) return *error;
     if (const StartupError error = choose_first_moment(startup, request)) return *error;
+    startup.may_resume =
+        !request.file && !request.step && !request.at && !request.is_embedded && carried_file(startup.assets).empty();
     startup.offers_last_run = (!request.file || !startup.page.empty()) && !request.picture;
     return startup;
 }

@@ -48,6 +48,7 @@ struct Startup {
     std::function<void()> fetch_blank_page = {};
     bool downloads_files = false;   // files are downloaded: a saved file cannot be written again
     bool lacks_user_folder = false; // the system names no folder in which work could be stored
+    bool may_resume = false;        // nothing in particular was asked for; see Feature::resume
     bool has_full_screen = true;
     bool has_reading_pages = false; // the folder reading/ beside the web page has the shipped lessons as HTML
     bool is_embedded = false;       // in a frame of another web page

@@ -204,8 +204,50 @@ void title_button(const Style& style, const std::string& title, const render::Re
     draw_down_arrow(style, {x + width - style.em * 0.9F, space.height / 2}, to_u32(style.theme.text));
 }
 
+float lecture_track_width(const Style& style) {
+    return std::round(style.em * (is_stacked(style) ? 4.0F : 12.0F));
+}
+
+// Draws a segment for each item of the lecture, filled as far as it has been shown.
+void lecture_track(const Style& style, const Screen& screen) {
+    const std::size_t index = screen.lecture()->item_index();
+    const std::size_t count = screen.lecture()->item_count();
+    ImGui::Dummy({lecture_track_width(style), ImGui::GetFrameHeight()});
+    const render::Rect area = item_rect();
+    const std::string text = style.catalog.fill(
+        "lecture.item_of", {{"number", std::to_string(std::min(index + 1, count))}, {"count", std::to_string(count)}});
+    accessible_text(text, area);
+    const float pitch = area.width / static_cast<float>(count);
+    const float width = pitch - std::min(style.em / 4, pitch / 4);
+    const float radius = std::max(1.5F, style.em * 0.14F);
+    const auto fill = [&](std::size_t item, float fraction, render::Color color) {
+        const ImVec2 start{area.x + pitch * static_cast<float>(item), area.center().y - radius};
+        const ImVec2 end{start.x + std::max(2 * radius, fraction * width), start.y + 2 * radius};
+        ImGui::GetWindowDrawList()->AddRectFilled(start, end, to_u32(color), radius);
+    };
+    for (std::size_t item = 0; item < count; ++item)
+        fill(item, 1, item < index ? style.theme.muted_text : style.theme.ring_track);
+    if (index < count) fill(index, screen.fraction_shown(), style.theme.muted_text);
+}
+
+// The arrows beside the track do what the keys of a clicker do.
+void lecture_indicator(const Style& style, const Screen& screen, Actions& actions) {
+    const auto chevron = [&](float direction) {
+        return [&style, half = direction * style.em * 0.18F](ImDrawList& draw, ImVec2 at) {
+            for (const float end : {-2 * half, 2 * half})
+                draw.AddLine({at.x + half, at.y}, {at.x - half, at.y + end}, to_u32(style.theme.muted_text),
+                             style.em * 0.11F);
+        };
+    };
+    if (bar_button(style, "lecture_previous", chevron(-1))) actions.emplace_back(PreviousInLecture{});
+    ImGui::SameLine(0, 0);
+    lecture_track(style, screen);
+    ImGui::SameLine(0, 0);
+    if (bar_button(style, "lecture_next", chevron(1))) actions.emplace_back(NextInLecture{});
+}
+
 float first_row_width(const Style& style, const TopBarPlan& plan, const std::string& title) {
-    float optional_parts = 0;
+    float optional_parts = plan.extra_width;
     if (plan.has_name) optional_parts += name_width(style);
     if (plan.has_buttons) optional_parts += bar_buttons_width(style);
     if (plan.has_places && !plan.has_second_row()) optional_parts += places_width(style);
@@ -244,7 +286,8 @@ void main_menu_button(const Style& style, const MenuContext& context, const TopB
 
 } // namespace
 
-TopBarPlan plan_top_bar(const Style& style, const Screen& screen, bool can_go_back, bool is_embedded) {
+TopBarPlan plan_top_bar(const Style& style, const Screen& screen, bool can_go_back, bool is_embedded,
+                        std::string_view run_request) {
     const std::string title = screen.title();
     const bool is_plain = is_embedded || (style.presenting && !title.empty());
     const float padding_in_em = is_plain || style.touch_size > 0 ? 0.25F : 1.3F;
@@ -255,6 +298,12 @@ TopBarPlan plan_top_bar(const Style& style, const Screen& screen, bool can_go_ba
                     .has_buttons = !is_plain,
                     .has_places = !is_plain,
                     .can_go_back = can_go_back};
+    if (screen.lecture() != nullptr) {
+        plan.extra_width = 2 * icon_width(style) + lecture_track_width(style);
+    } else if (!run_request.empty()) {
+        plan.run_request = run_request;
+        plan.extra_width = button_width(style, style.text(run_request)) + style.em;
+    }
     const auto fits = [&] { return first_row_width(style, plan, title) <= ImGui::GetIO().DisplaySize.x; };
     if (fits()) return plan;
     if (title.empty()) {
@@ -285,14 +334,24 @@ void top_bar(const Style& style, const MenuContext& context, const Screen& scree
     if (plan.has_places) left = draw_place_tabs(style, screen, plan, left, actions);
     const float right = width - margin - icon_width(style) - (plan.has_buttons ? bar_buttons_width(style) : 0);
     if (const std::string title = screen.title(); !title.empty()) {
-        title_button(style, title, {left, 0, right - left - margin, plan.row_height}, plan.has_places);
+        title_button(style, title, {left, 0, right - plan.extra_width - left - margin, plan.row_height},
+                     plan.has_places);
         if (begin_menu_at_item(style, "###title_popup")) {
             screen.menu_items(style, context.window, actions);
-            course_items(style, context, screen, actions);
+            if (screen.lecture() != nullptr) {
+                screen.lecture()->menu_items(style, actions);
+            } else {
+                course_items(style, context, screen, actions);
+            }
             ImGui::EndPopup();
             pop_popup_style();
         }
     }
+    ImGui::SetCursorPos({right - plan.extra_width, y});
+    if (screen.lecture() != nullptr) lecture_indicator(style, screen, actions);
+    if (!plan.run_request.empty() &&
+        primary_button(style, style.imgui_label(plan.run_request, "hand_over_run").c_str()))
+        actions.emplace_back(HandOverRun{});
     ImGui::SetCursorPos({right, y});
     if (plan.has_buttons) bar_buttons(style, actions);
     main_menu_button(style, context, plan, actions);

@@ -15,12 +15,15 @@ struct TopBarPlan {
     bool has_buttons = true; // for language, theme and help
     bool has_places = true;
     bool can_go_back = false;
+    std::string_view run_request = {}; // see Screen::run_request
+    float extra_width = 0;             // of that button, or of the indicator of a lecture
 
     bool has_second_row() const { return height > row_height; }
 };
 
 // `is_embedded`: the program is in a frame of another web page.
-TopBarPlan plan_top_bar(const Style& style, const Screen& screen, bool can_go_back, bool is_embedded);
+TopBarPlan plan_top_bar(const Style& style, const Screen& screen, bool can_go_back, bool is_embedded,
+                        std::string_view run_request = {});
 // Fills the current ImGui window, which is at the top and has the planned height.
 void top_bar(const Style& style, const MenuContext& context, const Screen& screen, const TopBarPlan& plan,
              Actions& actions);

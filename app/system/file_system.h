@@ -28,6 +28,8 @@ struct UserFolders {
     std::filesystem::path progress_file() const { return within(state, "lessons.json"); }
     std::filesystem::path practice_file() const { return within(state, "practice.json"); }
     std::filesystem::path teaching_file() const { return within(state, "teaching.json"); }
+    std::filesystem::path plans_file() const { return within(state, "plans.json"); }
+    std::filesystem::path lecture_file() const { return within(state, "lecture.json"); }
 
   private:
     static std::filesystem::path within(const std::filesystem::path& folder, const char* name) {

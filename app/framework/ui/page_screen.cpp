@@ -43,7 +43,7 @@ ScreenLayout PageScreen::draw(const Style& style, const WindowContext& window, A
     ImGui::PushID(*id_);
     push_task_spacing(style);
     const PageContext context{style, window, keys_, actions};
-    if (workspace().storage.is_failing()) {
+    if (workspace().storage.is_failing() && lecture() == nullptr) {
         if (const auto warning = storage_warning())
             draw_storage_warning(context, *warning, workspace().storage.write_error());
     }

@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "app/framework/share_link.h"
+#include "app/framework/ui/lecture_part.h"
 #include "app/framework/ui/style.h"
 #include "app/framework/ui/window_context.h"
 #include "app/framework/workspace.h"
@@ -52,6 +53,8 @@ class Screen {
     virtual bool is_finished() const { return false; }
     // The list that the screen shows. An item that is opened from it leads on to the next one of that list.
     virtual const Topic* topic() const { return nullptr; }
+    // A page that asks for a run returns the catalog key of a button. Each run that is opened from it has that button.
+    virtual std::string_view run_request() const { return {}; }
 
     // Called when the screen becomes the top of the stack, and when it stops being that. leave() returns a problem if
     // the screen cannot save its run.
@@ -84,6 +87,21 @@ class Screen {
     // features and the program. Either way, the program afterwards applies the `consequences`.
     virtual bool apply(const Action& /*action*/, Actions& /*consequences*/) { return false; }
 
+    // --- In a lecture. By default, a screen has a single step there. ---
+
+    // Null unless a lecture shows the screen. Such a screen neither reads nor changes the learner's progress.
+    LecturePart* lecture() const { return lecture_.get(); }
+    void join_lecture(std::unique_ptr<LecturePart> part) { lecture_ = std::move(part); }
+    // These two return false if there is no such step. The lecture then goes to the neighboring item.
+    virtual bool show_next_step(Actions& /*consequences*/) { return false; }
+    virtual bool show_previous_step(Actions& /*consequences*/) { return false; }
+    // One of these two is called once, after enter(). The step may come from a link, so its words can be anything.
+    virtual void begin_at(const LectureStep& /*step*/) {}
+    virtual void begin_at_end() {}
+    virtual LectureStep current_step() const { return {}; }
+    // From 0 to 1.
+    virtual float fraction_shown() const { return 1; }
+
   protected:
     const Workspace& workspace() const { return workspace_; }
     const Language& named_language() const {
@@ -93,6 +111,7 @@ class Screen {
 
   private:
     const Workspace& workspace_;
+    std::unique_ptr<LecturePart> lecture_;
 };
 
 } // namespace app

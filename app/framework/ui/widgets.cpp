@@ -41,7 +41,13 @@ void draw_icon(ImDrawList& draw, Icon icon, ImVec2 center, float size, ImU32 col
             draw_triangle(draw, center, -size * 0.15F, size * 0.85F, 1, color);
             draw_icon_bar(draw, center, size * 0.5F, size, color);
             break;
-
+        case Icon::Up:
+        case Icon::Down: {
+            const float arm = size * (icon == Icon::Down ? 0.45F : -0.45F);
+            draw.AddTriangleFilled({center.x - arm, center.y - arm}, {center.x + arm, center.y - arm},
+                                   {center.x, center.y + arm}, color);
+            break;
+        }
         case Icon::Close: {
             const float arm = size * 0.4F;
             const float width = std::max(1.5F, size * 0.14F);

@@ -26,7 +26,7 @@ bool segment_button(const Style& style, const std::string& label, bool selected,
 // A checkbox with a border that is visible on every background.
 bool checkbox(const Style& style, const char* label, bool* checked);
 
-enum class Icon { Back, Play, Pause, Forward, Step, Close };
+enum class Icon { Back, Play, Pause, Forward, Step, Close, Up, Down };
 
 // A button with a drawn icon.
 bool icon_button(const Style& style, const char* id, Icon icon, ImVec2 size, bool enabled = true, bool primary = false);

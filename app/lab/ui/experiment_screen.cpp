@@ -163,12 +163,12 @@ bool ExperimentScreen::apply(const Action& action, Actions& consequences) {
     } else if (const auto* wanted = action.get_if<ShowPart>()) {
         part_ = wanted->part;
     } else if (action.is<ContinueLesson>()) {
-        go_forward(consequences);
+        if (!show_next_step(consequences) && item_ != nullptr) consequences.emplace_back(OpenNextItem{});
     } else if (const auto* answer = action.get_if<ChooseAnswer>()) {
         if (part_ == Part::Prediction && answer->choice < experiment.prediction->choices.size())
             consequences.emplace_back(Predict{{}, answer->choice});
     } else if (action.is<LessonBack>()) {
-        go_back();
+        show_previous_step(consequences);
     } else if (action.is<SaveTrials>()) {
         std::vector<lab::Sample> samples;
         for (const LabResult* result : lab_.plot_request().results)
@@ -183,24 +183,42 @@ bool ExperimentScreen::apply(const Action& action, Actions& consequences) {
     return true;
 }
 
-void ExperimentScreen::go_forward(Actions& actions) const {
+bool ExperimentScreen::show_next_step(Actions& consequences) {
     if (part_ == Part::Prediction) {
-        actions.emplace_back(Predict{});
+        consequences.emplace_back(Predict{});
     } else if (part_ != Part::Conclusion && !lab_.experiment().conclusion.empty()) {
-        actions.emplace_back(ShowPart{{}, Part::Conclusion});
-    } else if (item_ != nullptr) {
-        actions.emplace_back(OpenNextItem{});
+        consequences.emplace_back(ShowPart{{}, Part::Conclusion});
+    } else {
+        return false;
     }
+    return true;
 }
 
 // Returns to the prediction only while the view is unchanged, because answering again would discard the changes.
-void ExperimentScreen::go_back() {
+bool ExperimentScreen::show_previous_step(Actions& /*consequences*/) {
     if (part_ == Part::Conclusion) {
         part_ = Part::Trial;
     } else if (prediction_ && lab_.view() == answer_view(lab_.experiment())) {
         part_ = Part::Prediction;
         prediction_.reset();
+    } else {
+        return false;
     }
+    return true;
+}
+
+void ExperimentScreen::begin_at(const LectureStep& step) {
+    if (number_of(step) == 0) return;
+    skip_to(number_of(step) == static_cast<std::uint64_t>(Part::Conclusion) ? Part::Conclusion : Part::Trial);
+}
+
+// Reveals the answer to the prediction, and shows a later part.
+void ExperimentScreen::skip_to(Part part) {
+    if (part_ == Part::Prediction) {
+        prediction_ = Predict{};
+        lab_.show(answer_view(lab_.experiment()));
+    }
+    part_ = lab_.experiment().conclusion.empty() ? Part::Trial : part;
 }
 
 // Shows a trial. The view takes on the trial's settings, which may be those of another column of a sweep.

@@ -26,6 +26,12 @@ class ExperimentScreen final : public Screen {
     bool apply(const Action& action, Actions& consequences) override;
     std::string picture_name() const override { return has_plot() ? lab_.experiment().id : ""; }
     render::Scene picture(const Style& style, render::Rect area) const override;
+    bool show_next_step(Actions& consequences) override;
+    bool show_previous_step(Actions& consequences) override;
+    void begin_at(const LectureStep& step) override;
+    void begin_at_end() override { skip_to(Part::Conclusion); }
+    LectureStep current_step() const override { return {std::to_string(static_cast<int>(part_))}; }
+    float fraction_shown() const override { return static_cast<float>(part_) / static_cast<float>(Part::Conclusion); }
 
     const Laboratory& laboratory() const { return lab_; }
     const LabPlot& plot() const { return plot_.value(); } // as last drawn
@@ -52,8 +58,7 @@ class ExperimentScreen final : public Screen {
     bool has_plot() const { return part_ != Part::Prediction && !lab_.refusal(); }
     std::string result_text() const;
     std::vector<std::string> notes() const;
-    void go_forward(Actions& actions) const;
-    void go_back();
+    void skip_to(Part part);
     void select(const TrialId& trial, Actions& actions) const;
 
     void draw_prediction(const Style& style, Actions& actions) const;

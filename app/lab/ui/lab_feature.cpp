@@ -32,6 +32,12 @@ class ExperimentItemKind final : public ItemKind {
         return lesson::strip_markup(localized_text(experiment(item).about, language.code));
     }
 
+    ScreenOrProblem lecture_screen(const CourseItem& item) const override {
+        auto loaded = load_experiment(item.path);
+        if (auto* problem = std::get_if<file::Problem>(&loaded)) return std::move(*problem);
+        return std::make_shared<ExperimentScreen>(workspace(), std::get<lab::Experiment>(std::move(loaded)), &item);
+    }
+
   private:
     // If the file is broken, the result is empty; opening the item reports the problem.
     const lab::Experiment& experiment(const CourseItem& item) const {

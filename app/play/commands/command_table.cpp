@@ -32,6 +32,7 @@ Outcome open_or_close(const CommandState& state) {
 // Presses the highlighted button. In a run without a lesson, that is the one on the card of a message, or Next if the
 // next item of the course is offered, and otherwise Play or Pause.
 Outcome press_highlighted(const CommandState& state) {
+    if (state.is_in_lecture && state.message == nullptr) return {{NextInLecture{}}};
     if (state.lesson != nullptr || state.is_on_page) return {{ContinueLesson{.is_enter = true}}};
     if (state.message != nullptr && !state.session.playing()) {
         Actions actions = main_card_button(state).actions;
@@ -41,20 +42,28 @@ Outcome press_highlighted(const CommandState& state) {
 }
 
 Outcome lesson_back(const CommandState& state) {
+    if (state.is_in_lecture) return {{PreviousInLecture{}}};
     return only_if(state.is_on_page || !state.lesson_in_control() || state.lesson->step() > 0, LessonBack{},
                    "keys.why_first_step");
 }
 
-// In a run, a key that is held down keeps stepping. Lessons and pages ignore key repeats, because the user would
+// Returns whether "next" and "back" only step through a run, rather than through a lesson, a page or a lecture.
+bool steps_freely(const CommandState& state) {
+    if (state.lesson != nullptr) return state.lesson->taken_over();
+    return !state.is_on_page && !state.is_in_lecture;
+}
+
+// In a run, a key that is held down keeps stepping. Elsewhere key repeats are ignored, because the user would
 // otherwise race through the course.
 Outcome go_forward(const CommandState& state) {
-    if (!state.lesson_in_control() && !state.is_on_page) return next_event(state);
-    return state.is_repeat ? Outcome{} : Outcome{{ContinueLesson{}}};
+    if (steps_freely(state)) return next_event(state);
+    if (state.is_repeat) return {};
+    return {{state.is_in_lecture ? Action(NextInLecture{}) : ContinueLesson{}}};
 }
 
 Outcome go_backward(const CommandState& state) {
     if (state.view_state.dialog == Dialog::ShowOfHands) return {{ShowDialog{Dialog::None}}};
-    if (!state.lesson_in_control() && !state.is_on_page) return previous_event(state);
+    if (steps_freely(state)) return previous_event(state);
     return state.is_repeat ? Outcome{} : lesson_back(state);
 }
 
@@ -306,7 +315,7 @@ Outcome escape(const CommandState& state) {
     if (state.session.progress() && view_state.seeking_for >= kSeekProgressDelay) return {{CancelSeek{}}};
     if (view_state.dialog != Dialog::None || view_state.desktop_dialog != Dialog::None)
         return {{ShowDialog{Dialog::None}}};
-    if (state.is_on_page) return {{GoBack{}}};
+    if (state.is_on_page) return state.is_in_lecture ? Outcome{} : Outcome{{GoBack{}}}; // clickers send Esc
     if (view_state.keyboard_focus) return {{LeaveKeyboardFocus{}}};
     if (view_state.open_message() != 0 && !view_state.card_open && !view_state.menu_open) return {{OpenMessage{}}};
     if (view_state.compared_branch) return {{Compare{}}};
@@ -481,7 +490,7 @@ const CommandInfo* command_of_key(std::string_view key) {
 
 const CommandInfo* command_of_key(std::string_view key, const CommandState& state) {
     const CommandInfo* command = command_of_key(key);
-    const bool has_bookmarks = !state.is_on_page && !state.lesson_in_control();
+    const bool has_bookmarks = !state.is_on_page && !state.lesson_in_control() && !state.is_in_lecture;
     if (command == &info(Command::Bookmark) && state.is_presenting && !has_bookmarks) return &info(Command::Blank);
     return command;
 }

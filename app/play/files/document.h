@@ -49,6 +49,8 @@ class Document {
     // Returns the lesson action that a view action implies, if any, such as the answer that a click on a node chooses.
     std::optional<LessonAction> as_lesson_action(const ViewAction& action) const;
 
+    // See LessonPlayer::skip_to. Requires a lesson.
+    void skip_to_step(std::size_t step, bool asks) { lesson_->skip_to(session_, step, asks); }
     // Advances the lesson by `seconds` of real time.
     void tick_lesson(double seconds, const LessonOptions& options); // only with a lesson, after session().tick()
 

@@ -120,6 +120,14 @@ void LessonPlayer::go_to(Session& session, std::size_t step, const LessonOptions
     }
 }
 
+void LessonPlayer::skip_to(Session& session, std::size_t step, bool asks) {
+    step = std::min(step, lesson_.steps.size() - 1);
+    for (std::size_t earlier = 0; earlier <= step; ++earlier) {
+        if (lesson_.steps[earlier].question) answers_[earlier] = std::nullopt;
+    }
+    show(session, step, asks && lesson_.steps[step].question ? Phase::Asking : Phase::Finished);
+}
+
 void LessonPlayer::proceed(Session& session, const LessonOptions& options) {
     if (taken_over()) {
         return_to_lesson(session);

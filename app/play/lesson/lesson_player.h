@@ -80,6 +80,9 @@ class LessonPlayer {
     // Starts a step: asks its question or plays it.
     void go_to(Session& session, std::size_t step, const LessonOptions& options);
 
+    // Shows the end of a step, or its question, as if all questions before had been skipped.
+    void skip_to(Session& session, std::size_t step, bool asks);
+
     // Moves on: skips a question, jumps to the end of a playing step, goes to the next step, or returns from the user's
     // own branch.
     void proceed(Session& session, const LessonOptions& options);

@@ -17,6 +17,11 @@ class PlayableKind : public ItemKind {
     std::optional<sim::World> picture(const CourseItem& item) const override {
         return card_picture(open_file(item.path));
     }
+    ScreenOrProblem lecture_screen(const CourseItem& item) const override {
+        OpenedFile opened = open_file(item.path);
+        if (item.kind == kCounterexampleKind) convert_to_lesson(opened, workspace().languages);
+        return run_screen_for_lecture(workspace(), std::move(opened), &item);
+    }
 };
 
 class LessonItemKind final : public PlayableKind {

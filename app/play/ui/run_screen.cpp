@@ -58,6 +58,7 @@ RunScreen::RunScreen(const Workspace& workspace, Document document, const Course
       kept_range_{0, view_state_.visible_to - view_state_.visible_from} {}
 
 std::string RunScreen::place() const {
+    if (lecture() != nullptr) return "teach";
     if (lesson() != nullptr) return "learn";
     return sim::Capabilities(document_.session().world()).can_simulate() ? "play" : "your-raft";
 }
@@ -230,6 +231,8 @@ void RunScreen::tick(const Style& style, double seconds) {
     if (auto notice = session.take_notice()) show_notice(view_state_, std::move(*notice));
     sync_with_session(view_state_, session);
     send_held_requests();
+    if (!session.playing() && session.step() == nullptr && session.settled() && !ImGui::IsAnyMouseDown())
+        paused_at_ = session.now();
     view_state_.seeking_for = session.progress() ? view_state_.seeking_for + seconds : 0;
 
     // The style's catalog is outdated if a lesson has just moved on to a cluster with other names.
@@ -316,7 +319,7 @@ RunContext RunScreen::context(const WindowContext& window) const {
             .earlier_runs = play_state(workspace()).autosave.earlier(),
             .speed = clamp_speed(speed()), // between two close stops, the true number would not fit its button
             .usual_speed = kDefaultSpeed * document_.speed_factor(),
-            .is_finished = is_finished(),
+            .is_finished = is_finished() && lecture() == nullptr,
             .lesson = lesson(),
             .card_languages = lesson_languages(),
             .seconds_to_answer = lesson() == nullptr ? std::numeric_limits<double>::infinity()

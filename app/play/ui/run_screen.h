@@ -2,6 +2,7 @@
 #pragma once
 
 #include "app/play/files/document.h"
+#include "app/play/files/open_document.h"
 #include "app/play/ui/play_state.h"
 #include "app/play/ui/run_layout.h"
 #include "app/play/ui/run_menu.h"
@@ -37,6 +38,14 @@ class RunScreen final : public Screen {
     }
     bool apply(const Action& action, Actions& consequences) override;
 
+    // These are in run_in_lecture.cpp.
+    bool show_next_step(Actions& consequences) override;
+    bool show_previous_step(Actions& consequences) override;
+    void begin_at(const LectureStep& step) override;
+    void begin_at_end() override;
+    LectureStep current_step() const override;
+    float fraction_shown() const override;
+
     RunContext context(const WindowContext& window) const;
     Document& document() { return document_; }
     const LessonPlayer* lesson() const { return document_.lesson(); }
@@ -44,6 +53,8 @@ class RunScreen final : public Screen {
     const PanelData& data() const { return data_; }
     std::string name() const; // the title without the dot that marks unsaved changes
     std::string spoken_focus() const;
+    // Returns whether this is a run without a lesson that is as it was opened.
+    bool is_unchanged() const;
     // Requires a lesson.
     std::string lesson_text() const { return card_text(*lesson(), catalog(), lesson_languages()); }
 
@@ -60,7 +71,8 @@ class RunScreen final : public Screen {
     double speed() const; // the effective playback speed, including slow motion
     CardLanguages lesson_languages() const;
     LessonOptions lesson_options() const; // requires a lesson
-    bool is_unchanged() const;
+    sim::Time end_in_lecture() const;
+    bool has_stop_before_end() const;
     bool frozen() const;
     std::string spoken_lesson_text() const;
     void clear_view_before(const SessionAction& action);
@@ -78,7 +90,8 @@ class RunScreen final : public Screen {
     ViewState& view_state_;
     Document document_;
     const CourseItem* item_;
-    sim::Time end_; // of the scenario as it was opened
+    sim::Time end_;           // of the scenario as it was opened
+    sim::Time paused_at_ = 0; // where the run last came to rest
     struct {
         std::string file; // may be empty
         std::size_t step = 0;
@@ -90,5 +103,8 @@ class RunScreen final : public Screen {
     RunView kept_view_;
     ShowTimeRange kept_range_;
 };
+
+// Returns the screen on which a lecture shows this run or lesson. `item` is null for the lecturer's own.
+ScreenOrProblem run_screen_for_lecture(const Workspace& workspace, OpenedFile opened, const CourseItem* item);
 
 } // namespace app

@@ -20,6 +20,9 @@ namespace {
 
 struct AskForHint : ScreenAction {};
 
+// In a LectureStep, this word stands between the answer so far and a move that waits for a prediction.
+constexpr std::string_view kPredictingWord = "predict";
+
 void draw_challenge_flaws(const Style& style, const ChallengePlayer& player) {
     if (player.hides_mistake()) return;
     for (const explore::Flaw& flaw : explore::flaws_of(player.attempt().world().config)) {
@@ -102,6 +105,7 @@ std::string ChallengeScreen::spoken_text() const {
 
 // Another screen of the same challenge may have made moves, or given a hint.
 void ChallengeScreen::enter() {
+    if (lecture() != nullptr) return;
     const bool was_helped = work().stored().helped.contains(exercise().id);
     if (work().stored_answer(task()) == player_.answer() && was_helped == player_.was_helped()) return;
     player_ = work().resume_challenge(task());
@@ -124,6 +128,7 @@ bool ChallengeScreen::handle(const Action& action, Actions& consequences) {
     }
     const bool was_finished = player_.is_finished();
     if (!change_answer(action)) return false;
+    if (lecture() != nullptr) return true;
     work().record(task(), player_);
     save_practice_progress(workspace());
 
@@ -143,11 +148,13 @@ bool ChallengeScreen::handle(const Action& action, Actions& consequences) {
 bool ChallengeScreen::change_answer(const Action& action) {
     if (const auto* answer = action.get_if<GiveAnswer>()) {
         player_.give(answer->text, answer->with_reply);
-    } else if (action.is<Undo>() && work().can_undo_restart(task())) {
+    } else if (action.is<Undo>() && can_undo_restart()) {
         work().undo_restart(task());
         player_ = work().resume_challenge(task());
     } else if (action.is<Undo>() || (action.is<LessonBack>() && !player_.is_finished())) {
         player_.undo();
+    } else if (action.is<RestartTask>() && lecture() != nullptr) {
+        begin_at({});
     } else if (action.is<RestartTask>()) {
         player_ = work().restart_challenge(task(), player_);
     } else if (action.is<AskForHint>()) {
@@ -169,6 +176,64 @@ void ChallengeScreen::handle_click(const render::Target& clicked, Actions& actio
     }
     if (const auto* node = std::get_if<render::NodeTarget>(&clicked)) move_list_.node = node->node;
     if (const auto* entry = std::get_if<render::EntryTarget>(&clicked)) move_list_.node = entry->node;
+}
+
+// --- In a lecture ---
+
+bool ChallengeScreen::show_next_step(Actions& /*consequences*/) {
+    if (player_.is_finished()) {
+        // The class must see the result, even if the press comes while the winning message is still flying.
+        const bool was_flying = playback_.is_between_turns();
+        playback_ = {};
+        return was_flying;
+    }
+    player_.demonstrate_step();
+    select_last_mover();
+    return true;
+}
+
+bool ChallengeScreen::show_previous_step(Actions& /*consequences*/) {
+    if (player_.can_undo()) {
+        player_.undo();
+    } else if (player_.line()) {
+        begin_at({});
+    } else {
+        return false;
+    }
+    select_last_mover();
+    return true;
+}
+
+void ChallengeScreen::begin_at(const LectureStep& step) {
+    player_ = ChallengePlayer(exercise(), step, /*is_homework=*/false, workspace().languages);
+    player_.follow(model_answer_);
+    if (std::ranges::count(step, kPredictingWord) > 0) player_.give(step.back());
+    select_last_mover();
+}
+
+// Shows the moves of the node that has made the last one, as if the lecturer had clicked it.
+void ChallengeScreen::select_last_mover() {
+    const std::vector<ChallengePlayer::Turn>& turns = player_.turns();
+    move_list_.node = 0;
+    if (player_.prediction()) {
+        move_list_.node = owner_of(player_.prediction()->move, player_.attempt());
+    } else if (turns.size() > 1) {
+        const practice::Attempt& before = turns[turns.size() - 2].attempt;
+        move_list_.node = owner_of(*before.find_move(turns.back().move), before);
+    }
+}
+
+LectureStep ChallengeScreen::current_step() const {
+    LectureStep step = player_.answer();
+    if (const auto& prediction = player_.prediction())
+        step.insert(step.end(), {std::string(kPredictingWord), practice::write_move(prediction->move)});
+    return step;
+}
+
+float ChallengeScreen::fraction_shown() const {
+    if (player_.is_finished()) return 1;
+    const std::size_t made = player_.answer().size();
+    return static_cast<float>(made) / static_cast<float>(std::max(made + 1, model_answer_.size()));
 }
 
 // --- Drawing ---
@@ -260,12 +325,16 @@ void ChallengeScreen::draw_result(const PageContext& context, bool is_compact) c
         if (!player_.attempt().challenge().suspects.empty()) draw_suspects(context, player_);
         return;
     }
-    tinted_box(style, style.theme.leader, [&] { draw_rating(style, player_, is_compact); });
+    if (lecture() == nullptr) {
+        tinted_box(style, style.theme.leader, [&] { draw_rating(style, player_, is_compact); });
+    } else if (!is_compact) {
+        goal_list(context, player_.attempt());
+    }
     prose(style, context.text(player_.breakage()), style.theme.text);
     prose(style, context.text(exercise().task.why), style.theme.text, is_compact ? kNormal : kMediumText);
     if (player_.line()) code_listing(context, player_);
     draw_paper_section(style);
-    if (!player_.is_homework()) {
+    if (!player_.is_homework() && lecture() == nullptr) {
         const char* key = player_.was_helped() ? "practice.was_helped" : "practice.par_result";
         prose(style, text_with_par(style, player_, key), style.theme.muted_text, kSmall);
     }
@@ -273,10 +342,13 @@ void ChallengeScreen::draw_result(const PageContext& context, bool is_compact) c
 }
 
 void ChallengeScreen::draw_buttons(const PageContext& context, const ChallengeView& view) const {
-    const bool can_undo = player_.can_undo() || work().can_undo_restart(task());
+    const bool can_undo = player_.can_undo() || can_undo_restart();
     action_button(context, {.key = "menu.undo", .is_enabled = can_undo, .begins_row = true}, Undo{});
     action_button(context, {.key = "practice.restart", .is_enabled = player_.can_undo()}, RestartTask{});
-    if (player_.is_finished()) {
+    if (lecture() != nullptr) {
+        action_button(context, {.key = "practice.hint", .is_enabled = player_.has_more_hints()}, AskForHint{});
+        action_button(context, {.key = "lesson.continue", .is_primary = true}, NextInLecture{});
+    } else if (player_.is_finished()) {
         view.draw_replay_button();
         action_button(context, {.key = "practice.next", .is_primary = true}, ContinueTask{});
     } else {

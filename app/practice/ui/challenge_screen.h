@@ -12,6 +12,11 @@ class ChallengeScreen final : public TaskScreen {
   public:
     ChallengeScreen(const Workspace& workspace, const std::shared_ptr<AssignmentWork>& work, std::size_t task)
         : TaskScreen(workspace, work, task), player_(work->resume_challenge(task)) {}
+    // For a lecture, which demonstrates this answer.
+    ChallengeScreen(const Workspace& workspace, std::size_t shipped_task, practice::Answer model_answer)
+        : TaskScreen(workspace, practice_state(workspace).challenges, shipped_task),
+          player_(exercise(), {}, /*is_homework=*/false, workspace.languages),
+          model_answer_(std::move(model_answer)) {}
 
     sim::NodeNames node_names() const override { return exercise().setup.config.names; }
     std::string spoken_text() const override;
@@ -19,6 +24,12 @@ class ChallengeScreen final : public TaskScreen {
     void enter() override;
     void tick(const Style& style, double seconds) override;
     double seconds_until_change() const override;
+    bool show_next_step(Actions& consequences) override;
+    bool show_previous_step(Actions& consequences) override;
+    void begin_at(const LectureStep& step) override;
+    void begin_at_end() override { begin_at(model_answer_); }
+    LectureStep current_step() const override;
+    float fraction_shown() const override;
 
     const ChallengePlayer& player() const { return player_; }
     const ChallengePlayback& playback() const { return playback_; }
@@ -26,7 +37,9 @@ class ChallengeScreen final : public TaskScreen {
   private:
     void draw_page(const PageContext& context) override;
     bool handle(const Action& action, Actions& consequences) override;
+    bool can_undo_restart() const { return lecture() == nullptr && work().can_undo_restart(task()); }
     bool change_answer(const Action& action);
+    void select_last_mover();
     void handle_click(const render::Target& clicked, Actions& actions);
 
     Caption current_caption(const PageContext& context, const ChallengeView& view) const;
@@ -37,6 +50,7 @@ class ChallengeScreen final : public TaskScreen {
     void draw_buttons(const PageContext& context, const ChallengeView& view) const;
 
     ChallengePlayer player_;
+    practice::Answer model_answer_; // only in a lecture
     ChallengePlayback playback_;
     MoveListState move_list_;
     render::LayoutCache node_positions_;

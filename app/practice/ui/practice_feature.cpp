@@ -6,12 +6,15 @@
 #include "app/play/ui/dialogs/cluster_dialog.h"
 #include "app/practice/assignment_files.h"
 #include "app/practice/practice_text.h"
+#include "app/practice/ui/challenge_screen.h"
 #include "app/practice/ui/exam_screen.h"
+#include "app/practice/ui/lecture_question_screen.h"
 #include "app/practice/ui/practice_screen.h"
 #include "app/practice/ui/random_question_screen.h"
 #include "app/practice/ui/setup_screen.h"
 #include "app/practice/ui/task_screen.h"
 #include "app/system/os/atomic_file.h"
+#include "raft/practice/question_cases.h"
 
 namespace app {
 namespace {
@@ -20,6 +23,9 @@ struct OpenRandomQuestion : ScreenAction {
     lesson::QuestionKind kind{};
 };
 struct OpenExam : ScreenAction {};
+
+// The class gets the questions that the lecturer has rehearsed.
+constexpr std::uint32_t kLectureSeed = 1;
 
 class ChallengeItemKind final : public ItemKind {
   public:
@@ -52,6 +58,17 @@ class ChallengeItemKind final : public ItemKind {
         return OpenChallenge{{}, index_of(item)};
     }
 
+    ScreenOrProblem lecture_screen(const CourseItem& item) const override {
+        const practice::Exercise& exercise = exercise_of(item);
+        if (!std::holds_alternative<lesson::Challenge>(exercise.task.what)) {
+            return std::make_shared<LectureQuestionScreen>(
+                workspace(), item, exercise, practice::quizzes_of(shipped_challenges(workspace()), exercise, ""));
+        }
+        std::optional<practice::Answer> answer = model_answer(exercise);
+        if (!answer) return file::Problem{item.id, "has no solution, expected a goal that the allowed moves reach"};
+        return std::make_shared<ChallengeScreen>(workspace(), index_of(item), std::move(*answer));
+    }
+
     std::string rating_text(const CourseItem& item) const override {
         const Rating rating = work().rating_of(exercise_of(item));
         return rating == Rating::None ? "" : stars_text(rating);
@@ -82,8 +99,20 @@ class QuestionItemKind final : public ItemKind {
     }
 
     Action action_to_open(const CourseItem& item, std::optional<std::size_t> /*chapter*/) const override {
+        return OpenRandomQuestion{{}, kind_of(item)};
+    }
+
+    ScreenOrProblem lecture_screen(const CourseItem& item) const override {
+        const std::vector<std::string_view> cases = practice::cases_of(kind_of(item));
+        const std::vector<std::string> ids(cases.begin(), cases.end());
+        return std::make_shared<LectureQuestionScreen>(workspace(), item, practice::Exercise{.task = {kind_of(item)}},
+                                                       practice::quizzes_of_cases(ids, kLectureSeed));
+    }
+
+  private:
+    static lesson::QuestionKind kind_of(const CourseItem& item) {
         const auto index = std::ranges::find(lesson::kQuestionKinds, item.id) - lesson::kQuestionKinds.begin();
-        return OpenRandomQuestion{{}, static_cast<lesson::QuestionKind>(index)};
+        return static_cast<lesson::QuestionKind>(index);
     }
 };
 
@@ -100,6 +129,20 @@ class ExamItemKind final : public ItemKind {
 
     Action action_to_open(const CourseItem& /*item*/, std::optional<std::size_t> /*chapter*/) const override {
         return OpenExam{};
+    }
+
+    // A lecture asks only the generated questions. The written ones are few, and the students will meet them again.
+    ScreenOrProblem lecture_screen(const CourseItem& item) const override {
+        auto source = load_exam_source(workspace().assets);
+        if (auto* problem = std::get_if<file::Problem>(&source)) return std::move(*problem);
+        const practice::Assignment& generated = std::get<ExamSource>(source).generated;
+        std::vector<practice::Quiz> quizzes;
+        for (const practice::Exercise& exercise : generated.exercises)
+            std::ranges::move(practice::quizzes_of(generated, exercise, ""), std::back_inserter(quizzes));
+        if (quizzes.empty()) return file::Problem{item.id, "has no generated questions, expected at least one"};
+        practice::Exercise heading;
+        heading.task.title = generated.title;
+        return std::make_shared<LectureQuestionScreen>(workspace(), item, std::move(heading), std::move(quizzes));
     }
 };
 

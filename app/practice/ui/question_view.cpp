@@ -24,8 +24,9 @@ bool is_answered_right(const QuizPlayer& player) {
 }
 
 std::string quiz_verdict(const QuizPlayer& player, const render::Catalog& catalog) {
-    return catalog.fill(is_answered_right(player) ? "quiz.right" : "quiz.wrong",
-                        {{"answer", choice_text(player.quiz(), player.quiz().correct, catalog)}});
+    const std::string answer = choice_text(player.quiz(), player.quiz().correct, catalog);
+    if (player.is_revealed()) return catalog.fill("lesson.outcome", {{"right", answer}});
+    return catalog.fill(is_answered_right(player) ? "quiz.right" : "quiz.wrong", {{"answer", answer}});
 }
 
 void draw_quiz_feedback(const PageContext& context, const QuizPlayer& player) {

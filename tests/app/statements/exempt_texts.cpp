@@ -34,7 +34,8 @@ const Registration kExemptTexts([](Registry& registry) {
     // About the user's progress, answers and score. The tests of lessons, experiments and challenges
     // check which answer is right.
     registry.general_texts({
-        "lab.predicted_nothing", "lab.predicted_right", "lab.predicted_wrong", "lesson.beat_of", "lesson.goes_on",
+        "lab.predicted_nothing", "lab.predicted_right", "lab.predicted_wrong", "lecture.item_of",
+        "lesson.beat_of", "lesson.goes_on",
         "lesson.goes_on.finger", "lesson.outcome", "lesson.outcome_other", "lesson.outcome_right",
         "lesson.pace_automatic", "lesson.plays_until", "lesson.print_choices", "lesson.waits_for",
         "lesson.waits_for_answer", "lesson.you_said", "practice.line_found", "practice.line_is_right",

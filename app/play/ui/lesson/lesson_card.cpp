@@ -174,6 +174,7 @@ std::string waiting_text(const Style& style, const RunContext& context) {
     const LessonPlayer& lesson = *context.lesson;
     const lesson::CompiledStep& step = lesson.compiled_step();
     if (!context.session.playing()) return std::string(style.text("lesson.paused"));
+    if (context.window.is_in_lecture) return {};
     const std::string awaited = localized_text(lesson.content().waits_for, context.card_languages.first);
     if (!awaited.empty() && context.session.now() < step.condition_met_at)
         return style.catalog.fill("lesson.waits_for", {{"what", awaited}});
@@ -260,7 +261,8 @@ void chapter_row(const Style& style, const RunContext& context, float width) {
     const std::size_t chapter = lesson.compiled_step().chapter;
     std::string title = localized_text(chapters[chapter].title, language);
     if (chapters.size() > 1) title = std::to_string(chapter + 1) + "   " + title;
-    const std::string counter = "  ·  " + step_number_text(style, lesson, lesson.step());
+    const std::string counter =
+        context.window.is_in_lecture ? "" : "  ·  " + step_number_text(style, lesson, lesson.step());
 
     float available_width = width;
     const auto draw_right_aligned = [&](const std::string& remark) {
@@ -475,7 +477,9 @@ void lesson_card(const Style& style, const RunContext& context, const LessonCard
         exploring_row(style, plan.buttons, row, focus, actions);
         return;
     }
-    lesson_progress_bar(style, lesson, card, rounding);
+    // A lecture has one indicator for all its items, in the top bar.
+    const bool shows_progress = !context.window.is_in_lecture;
+    if (shows_progress) lesson_progress_bar(style, lesson, card, rounding);
     const float link_width = reading_link(style, on_screen(plan.chapter), actions);
     ImGui::SetCursorPos({plan.chapter.x, plan.chapter.y});
     chapter_row(style, context, plan.chapter.width - link_width);
@@ -488,7 +492,8 @@ void lesson_card(const Style& style, const RunContext& context, const LessonCard
     }
     ImGui::EndChild();
     ImGui::SetCursorPos({plan.row.x, plan.row.y});
-    step_dots(style, context, {width_for_dots(style, context, plan.buttons, row.width), row.height}, actions);
+    if (shows_progress)
+        step_dots(style, context, {width_for_dots(style, context, plan.buttons, row.width), row.height}, actions);
     lesson_buttons(style, context, plan.buttons, row, focus, actions);
 }
 

@@ -24,7 +24,7 @@ struct RunContext {
     std::span<const EarlierRun> earlier_runs; // for the menu
     double speed = 0; // the current playback speed; the session holds the speed that the user selected
     double usual_speed = kDefaultSpeed; // higher for a run with long timeouts
-    bool is_finished = false;           // the user is at the end of the lesson or scenario
+    bool is_finished = false;           // the user is at the end of the lesson or scenario, outside a lecture
 
     const LessonPlayer* lesson = nullptr; // null unless a lesson is open
     CardLanguages card_languages;         // of the lesson
