@@ -75,6 +75,20 @@ GLFWmonitor* monitor_of(const WindowGeometry& window) {
     return found == all.end() ? nullptr : *found;
 }
 
+WindowGeometry geometry_of(GLFWwindow* window) {
+    WindowGeometry geometry;
+    glfwGetWindowPos(window, &geometry.x, &geometry.y);
+    glfwGetWindowSize(window, &geometry.width, &geometry.height);
+    return geometry;
+}
+
+void enter_full_screen(GLFWwindow* window, GLFWmonitor* monitor) {
+    const GLFWvidmode* mode = monitor == nullptr ? nullptr : glfwGetVideoMode(monitor);
+    if (mode == nullptr) return;
+    glfwSetWindowMonitor(window, monitor, 0, 0, mode->width, mode->height, mode->refreshRate);
+    os::allow_windows_above(window);
+}
+
 // The refresh period of the fastest screen, in seconds.
 double refresh_period() {
     int rate = 0;
@@ -135,6 +149,17 @@ WindowGeometry fitted_placement(WindowGeometry window, const WindowFrame& frame,
     return window;
 }
 
+WindowGeometry placement_on_screen(WindowGeometry window, const ScreenArea& screen) {
+    const int max_height = screen.height - 2 * kTitleBarHeight; // leaves space for the title bar when centred
+    if (screen.width <= 0 || max_height <= 0) return window;    // the desktop does not report its size
+    if (2 * overlap(window, screen) > static_cast<long>(window.width) * window.height) return window;
+    window.width = std::min(window.width, screen.width);
+    window.height = std::min(window.height, max_height);
+    window.x = screen.x + (screen.width - window.width) / 2;
+    window.y = screen.y + (screen.height - window.height) / 2;
+    return window;
+}
+
 std::variant<std::unique_ptr<Window>, std::string> Window::open(const WindowOptions& options) {
     if (!start_glfw()) return "no display, expected a graphical session (DISPLAY or WAYLAND_DISPLAY)";
     glfwWindowHint(GLFW_CONTEXT_VERSION_MAJOR, 3);
@@ -191,7 +216,7 @@ void Window::show(const std::optional<WindowGeometry>& saved) {
     glfwSetWindowSize(window_, geometry.width, geometry.height);
     glfwShowWindow(window_);
     if (geometry.maximized) glfwMaximizeWindow(window_);
-    if (geometry.full_screen) toggle_full_screen();
+    if (geometry.full_screen) enter_full_screen(window_, monitor);
 }
 
 Window::~Window() {
@@ -314,25 +339,23 @@ WindowGeometry Window::placement() const {
     WindowGeometry current = normal_placement_;
     current.full_screen = glfwGetWindowMonitor(window_) != nullptr;
     current.maximized = !current.full_screen && glfwGetWindowAttrib(window_, GLFW_MAXIMIZED) == GLFW_TRUE;
-    if (current.full_screen || current.maximized || minimized()) return current;
-    glfwGetWindowPos(window_, &current.x, &current.y);
-    glfwGetWindowSize(window_, &current.width, &current.height);
-    return current;
+    if (minimized()) return current;
+    const WindowGeometry actual = geometry_of(window_);
+    if (!current.full_screen && !current.maximized) return actual;
+    // The user may have moved the window to another screen since normal_placement_ was recorded.
+    GLFWmonitor* const monitor = monitor_of(actual);
+    return monitor == nullptr ? current : placement_on_screen(current, area_of(monitor));
 }
 
 void Window::toggle_full_screen() {
     if (glfwGetWindowMonitor(window_) != nullptr) {
-        const WindowGeometry& normal = normal_placement_;
+        const WindowGeometry normal = placement();
         glfwSetWindowMonitor(window_, nullptr, normal.x, normal.y, normal.width, normal.height, GLFW_DONT_CARE);
-        if (normal.maximized) glfwMaximizeWindow(window_);
+        if (normal_placement_.maximized) glfwMaximizeWindow(window_);
         return;
     }
     normal_placement_ = placement();
-    GLFWmonitor* const monitor = monitor_of(normal_placement_);
-    const GLFWvidmode* mode = monitor == nullptr ? nullptr : glfwGetVideoMode(monitor);
-    if (mode == nullptr) return;
-    glfwSetWindowMonitor(window_, monitor, 0, 0, mode->width, mode->height, mode->refreshRate);
-    os::allow_windows_above(window_);
+    enter_full_screen(window_, monitor_of(geometry_of(window_)));
 }
 
 void Window::set_title(const std::string& title) {

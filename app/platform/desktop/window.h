@@ -44,6 +44,9 @@ struct WindowFrame {
 // Moves the window so that it lies on the screen with its frame. If it must shrink for that, it is also maximised.
 WindowGeometry fitted_placement(WindowGeometry window, const WindowFrame& frame, const ScreenArea& screen);
 
+// Centres the window on the screen and shrinks it to fit, unless most of it lies there already.
+WindowGeometry placement_on_screen(WindowGeometry window, const ScreenArea& screen);
+
 struct WindowOptions {
     int width = 1280;
     int height = 800;
@@ -94,8 +97,9 @@ class Window {
 
     // The screen's DPI scale factor, in the window's units.
     float content_scale() const;
-    void toggle_full_screen();        // on the screen that shows most of the window
-    WindowGeometry placement() const; // with the size that it has when neither maximised nor full screen
+    void toggle_full_screen(); // on the screen that shows most of the window
+    // The position and size are those for a window that is neither maximised nor full screen, on its current screen.
+    WindowGeometry placement() const;
     void set_title(const std::string& title);
 
     // See os::window_id.
@@ -114,7 +118,7 @@ class Window {
     double min_frame_time_ = 0; // seconds between the starts of two frames
     bool had_event_ = true;
     std::vector<std::string> dropped_files_;
-    WindowGeometry normal_placement_; // the last placement at which it was neither full screen nor maximised
+    WindowGeometry normal_placement_; // recorded when the window opens and when it enters full screen
 };
 
 } // namespace app

@@ -44,6 +44,13 @@ TEST(WindowPlacement, is_no_larger_than_its_screen) {
     EXPECT_EQ(placement->height, kProjector.height);
 }
 
+TEST(WindowPlacement, follows_a_maximised_window_to_the_projector) {
+    const app::WindowGeometry normal{.x = 100, .y = 60, .width = 1000, .height = 900, .maximized = true};
+    EXPECT_EQ(app::placement_on_screen(normal, kLaptop), normal);
+    EXPECT_EQ(app::placement_on_screen(normal, kProjector),
+              (app::WindowGeometry{.x = 2060, .y = 32, .width = 1000, .height = 656, .maximized = true}));
+}
+
 TEST(WindowPlacement, empty_placement_is_not_restored) {
     EXPECT_FALSE(app::restored_placement({}, std::array{kLaptop}));
 }
