@@ -82,6 +82,12 @@ WindowGeometry geometry_of(GLFWwindow* window) {
     return geometry;
 }
 
+// Also leaves full screen. Moves and resizes in one step, because between two steps most of the window could lie on a
+// screen with another scale, and Windows would then resize it.
+void set_geometry(GLFWwindow* window, const WindowGeometry& geometry) {
+    glfwSetWindowMonitor(window, nullptr, geometry.x, geometry.y, geometry.width, geometry.height, GLFW_DONT_CARE);
+}
+
 void enter_full_screen(GLFWwindow* window, GLFWmonitor* monitor) {
     const GLFWvidmode* mode = monitor == nullptr ? nullptr : glfwGetVideoMode(monitor);
     if (mode == nullptr) return;
@@ -174,8 +180,6 @@ std::variant<std::unique_ptr<Window>, std::string> Window::open(const WindowOpti
     const auto placement = visible_placement(options.placement);
     glfwWindowHint(GLFW_VISIBLE, GLFW_FALSE); // show() positions it first
     const auto [width, height] = placement ? std::pair{placement->width, placement->height} : size_on_screen(options);
-    if (placement)
-        glfwWindowHint(GLFW_SCALE_TO_MONITOR, GLFW_FALSE); // its size was measured with the scale of its screen
     const std::string no_opengl = std::string("no OpenGL 3.3, expected ") + os::advice().opengl;
     GLFWwindow* handle = glfwCreateWindow(width, height, options.title.c_str(), nullptr, nullptr);
     if (handle == nullptr) {
@@ -199,7 +203,9 @@ std::variant<std::unique_ptr<Window>, std::string> Window::open(const WindowOpti
 
 void Window::show(const std::optional<WindowGeometry>& saved) {
     WindowGeometry geometry = saved.value_or(placement());
-    if (saved) glfwSetWindowPos(window_, geometry.x, geometry.y); // the frame depends on the screen's scale
+    // The window takes on its screen's scale here, which changes its frame and its size. The saved size already
+    // includes that scale, so it is set again below.
+    if (saved) set_geometry(window_, geometry);
     WindowFrame frame;
     glfwGetWindowFrameSize(window_, &frame.left, &frame.top, &frame.right, &frame.bottom);
     GLFWmonitor* const monitor = saved ? monitor_of(geometry) : glfwGetPrimaryMonitor();
@@ -212,8 +218,8 @@ void Window::show(const std::optional<WindowGeometry>& saved) {
     const bool is_taller_than_screen = frame.top + geometry.height > screen.height;
     if (!saved || is_taller_than_screen) geometry = fitted_placement(geometry, frame, screen);
     normal_placement_ = geometry;
-    glfwSetWindowPos(window_, geometry.x, geometry.y);
-    glfwSetWindowSize(window_, geometry.width, geometry.height);
+    set_geometry(window_, geometry);
+    glfwSetWindowPos(window_, geometry.x, geometry.y); // on X11, this keeps the window manager from placing it
     glfwShowWindow(window_);
     if (geometry.maximized) glfwMaximizeWindow(window_);
     if (geometry.full_screen) enter_full_screen(window_, monitor);
@@ -349,8 +355,7 @@ WindowGeometry Window::placement() const {
 
 void Window::toggle_full_screen() {
     if (glfwGetWindowMonitor(window_) != nullptr) {
-        const WindowGeometry normal = placement();
-        glfwSetWindowMonitor(window_, nullptr, normal.x, normal.y, normal.width, normal.height, GLFW_DONT_CARE);
+        set_geometry(window_, placement());
         if (normal_placement_.maximized) glfwMaximizeWindow(window_);
         return;
     }
