@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 #include <span>
+#include <string_view>
 #include <utility>
 
 #include <GLFW/glfw3.h>
@@ -12,6 +13,7 @@
 #include <imgui_impl_opengl3.h>
 
 #include "app/framework/ui/style.h"
+#include "app/platform/desktop/keyboard_layout.h"
 #include "app/platform/desktop/os/desktop.h"
 
 namespace app {
@@ -116,6 +118,13 @@ void follow_text_cursor(ImGuiContext* /*context*/, ImGuiViewport* viewport, ImGu
                                 static_cast<int>(data->InputLineHeight)};
     os::place_input_method(static_cast<GLFWwindow*>(viewport->PlatformHandle),
                            data->WantVisible ? std::optional(cursor) : std::nullopt);
+}
+
+// Returns 0 unless the key types an ASCII character.
+char character_of(int key, int scancode, bool with_shift) {
+    if (with_shift) return os::shifted_character(scancode);
+    const char* const name = glfwGetKeyName(key, scancode);
+    return name != nullptr && std::string_view(name).size() == 1 ? name[0] : '\0';
 }
 
 Window& owner(GLFWwindow* window) {
@@ -246,7 +255,6 @@ void Window::install_callbacks() {
     glfwSetCursorEnterCallback(window_, [](GLFWwindow* window, int) { owner(window).had_event_ = true; });
     glfwSetMouseButtonCallback(window_, [](GLFWwindow* window, int, int, int) { owner(window).had_event_ = true; });
     glfwSetScrollCallback(window_, [](GLFWwindow* window, double, double) { owner(window).had_event_ = true; });
-    glfwSetKeyCallback(window_, [](GLFWwindow* window, int, int, int, int) { owner(window).had_event_ = true; });
     glfwSetCharCallback(window_, [](GLFWwindow* window, unsigned) { owner(window).had_event_ = true; });
     glfwSetWindowCloseCallback(window_, mark_event);
     glfwSetDropCallback(window_, [](GLFWwindow* window, int count, const char** paths) {
@@ -255,12 +263,36 @@ void Window::install_callbacks() {
     });
 }
 
+void Window::handle_key(int key, int scancode, int action, int modifiers) {
+    had_event_ = true;
+    ImGuiIO& io = ImGui::GetIO();
+    const int ctrl = io.ConfigMacOSXBehaviors ? GLFW_MOD_SUPER : GLFW_MOD_CONTROL;
+    if (action == GLFW_PRESS && (modifiers & ~GLFW_MOD_SHIFT) == ctrl) {
+        const bool with_shift = (modifiers & GLFW_MOD_SHIFT) != 0;
+        if (const ImGuiKey translated = shortcut_key(key, character_of(key, scancode, with_shift), with_shift)) {
+            // Shift only chose the character. The backend reports it again with the next key event.
+            io.AddKeyEvent(ImGuiMod_Shift, false);
+            io.AddKeyEvent(translated, true);
+            held_shortcut_keys_[scancode] = translated;
+            return;
+        }
+    }
+    if (action == GLFW_RELEASE) {
+        if (const auto held = held_shortcut_keys_.extract(scancode)) io.AddKeyEvent(held.mapped(), false);
+    }
+    ImGui_ImplGlfw_KeyCallback(window_, key, scancode, action, modifiers);
+}
+
 void Window::start_imgui() {
     install_callbacks();
     ImGui::CreateContext();
     ImGui::GetIO().IniFilename = nullptr;
     fonts_ = load_fonts();
     ImGui_ImplGlfw_InitForOpenGL(window_, true);
+    // Replaces the backend's callback, so that keys can be translated before it sees them.
+    glfwSetKeyCallback(window_, [](GLFWwindow* window, int key, int scancode, int action, int modifiers) {
+        owner(window).handle_key(key, scancode, action, modifiers);
+    });
     ImGui_ImplOpenGL3_Init("#version 330");
     ImGui::GetPlatformIO().Platform_SetImeDataFn = follow_text_cursor;
     os::place_input_method(window_, std::nullopt);

@@ -2,12 +2,15 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <span>
 #include <string>
 #include <variant>
 #include <vector>
+
+#include <imgui.h>
 
 #include "app/framework/action.h"
 #include "render/paint/paint.h"
@@ -111,6 +114,7 @@ class Window {
     explicit Window(GLFWwindow* window) : window_(window) {}
     void show(const std::optional<WindowGeometry>& saved);
     void install_callbacks();
+    void handle_key(int key, int scancode, int action, int modifiers);
 
     GLFWwindow* window_;
     render::PaintFonts fonts_;
@@ -118,7 +122,8 @@ class Window {
     double min_frame_time_ = 0; // seconds between the starts of two frames
     bool had_event_ = true;
     std::vector<std::string> dropped_files_;
-    WindowGeometry normal_placement_; // recorded when the window opens and when it enters full screen
+    std::map<int, ImGuiKey> held_shortcut_keys_; // by scancode, because Ctrl or Shift may be released first
+    WindowGeometry normal_placement_;            // recorded when the window opens and when it enters full screen
 };
 
 } // namespace app

@@ -76,7 +76,11 @@ void allow_windows_above(GLFWwindow* window);
 // The id of the window for other programs, such as "x11:1a00007". Empty on Wayland, and only there.
 std::string window_id(GLFWwindow* window);
 
-// --- Input methods ---
+// --- The keyboard and input methods ---
+
+// The ASCII character that the key types with Shift in the current layout. Returns 0 if there is none, and always on
+// Wayland and macOS.
+char shifted_character(int scancode);
 
 // In pixels from the top left corner of the window's contents.
 struct TextCursor {

@@ -1,6 +1,6 @@
 // desktop.h for Linux, except for processes. OpenGL without a display comes from EGL.
 
-// Keeps the X11 headers out: this context needs no display.
+// Keeps X11 out of the EGL headers: this context needs no display.
 #define EGL_NO_X11
 #include <EGL/egl.h>
 #include <EGL/eglext.h>
@@ -13,9 +13,14 @@
 #include "app/platform/desktop/os/desktop.h"
 #include "app/platform/desktop/os/linux_library.h"
 
-// GLFW declares this function only together with all X11 headers. It is missing if GLFW was built for Wayland alone.
-// NOLINTNEXTLINE(readability-identifier-naming): GLFW's own name
-extern "C" [[gnu::weak]] unsigned long glfwGetX11Window(GLFWwindow* window);
+// This comes last, because it defines macros with common names such as None and Status.
+#include <X11/XKBlib.h>
+
+// These are missing if GLFW was built for Wayland alone.
+// NOLINTBEGIN(readability-identifier-naming): GLFW's own names
+extern "C" [[gnu::weak]] Window glfwGetX11Window(GLFWwindow* window);
+extern "C" [[gnu::weak]] Display* glfwGetX11Display();
+// NOLINTEND(readability-identifier-naming)
 
 namespace app::os {
 namespace {
@@ -117,6 +122,21 @@ void allow_windows_above(GLFWwindow* /*window*/) {}
 std::string window_id(GLFWwindow* window) {
     const unsigned long id = glfwGetX11Window == nullptr ? 0 : glfwGetX11Window(window);
     return id == 0 ? std::string() : fmt::format("x11:{:x}", id);
+}
+
+char shifted_character(int scancode) {
+    Display* const display = glfwGetX11Display == nullptr ? nullptr : glfwGetX11Display();
+    if (display == nullptr) return 0;
+    constexpr const char* kXlib = "libX11.so.6"; // GLFW has loaded it, since there is a display
+    // NOLINTBEGIN(readability-identifier-naming): Xlib's own names
+    static RAFTARIUM_LOAD(kXlib, XkbGetState);
+    static RAFTARIUM_LOAD(kXlib, XkbKeycodeToKeysym);
+    // NOLINTEND(readability-identifier-naming)
+    XkbStateRec state{};
+    if (XkbGetState(display, XkbUseCoreKbd, &state) != Success) return 0;
+    constexpr int kShiftLevel = 1;
+    const KeySym symbol = XkbKeycodeToKeysym(display, static_cast<KeyCode>(scancode), state.group, kShiftLevel);
+    return symbol <= '~' ? static_cast<char>(symbol) : '\0'; // the keysym of an ASCII character is its code
 }
 
 void place_input_method(GLFWwindow* /*window*/, const std::optional<TextCursor>& /*cursor*/) {}

@@ -19,6 +19,10 @@ std::string window_id(GLFWwindow* /*window*/) {
     return "cocoa";
 }
 
+char shifted_character(int /*scancode*/) {
+    return 0;
+}
+
 void place_input_method(GLFWwindow* /*window*/, const std::optional<TextCursor>& /*cursor*/) {}
 
 } // namespace app::os

@@ -8,6 +8,7 @@
 #include <shellapi.h>
 
 #include <algorithm>
+#include <array>
 
 #include "app/platform/desktop/os/desktop.h"
 #include "app/platform/desktop/os/native_file_dialog.h"
@@ -153,7 +154,19 @@ std::string window_id(GLFWwindow* /*window*/) {
     return "win32";
 }
 
-// --- Input methods ---
+// --- The keyboard and input methods ---
+
+char shifted_character(int scancode) {
+    constexpr BYTE kPressed = 0x80;
+    constexpr UINT kKeepKeyboardState = 4; // otherwise a dead key would change the next character
+    std::array<BYTE, 256> keys{};
+    keys[VK_SHIFT] = kPressed;
+    const auto code = static_cast<UINT>(scancode);
+    std::array<wchar_t, 4> text{};
+    const int length = ToUnicode(MapVirtualKeyW(code, MAPVK_VSC_TO_VK), code, keys.data(), text.data(),
+                                 static_cast<int>(text.size()), kKeepKeyboardState);
+    return length == 1 && text[0] <= L'~' ? static_cast<char>(text[0]) : '\0';
+}
 
 void place_input_method(GLFWwindow* window, const std::optional<TextCursor>& cursor) {
     HWND handle = glfwGetWin32Window(window);
