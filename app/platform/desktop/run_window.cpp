@@ -9,6 +9,7 @@
 #include "app/platform/desktop/desktop_film_writer.h"
 #include "app/platform/desktop/offscreen.h"
 #include "app/platform/desktop/os/desktop.h"
+#include "app/platform/desktop/os/idle_inhibitor.h"
 #include "app/platform/desktop/os/native_file_dialog.h"
 #include "app/platform/desktop/window.h"
 #include "app/platform/pixels.h"
@@ -28,7 +29,7 @@ constexpr double kMaxUnpaintedTime = 0.1;
 // The longest sleep, in seconds. Even if nothing moves, the program wakes up occasionally in case it missed an event.
 constexpr double kMaxSleep = 60;
 constexpr double kTextCursorBlink = 0.2;
-constexpr double kDialogPollInterval = 0.05; // seconds between two checks for the answer of the desktop's file dialog
+constexpr double kDesktopPollInterval = 0.05; // seconds between two checks for an answer from the desktop
 
 int report_error(const std::string& message) {
     os::report_fatal_error("raftarium: " + message);
@@ -68,8 +69,10 @@ void run(Program& program, Window& window, os::FileDialog& file_dialog) {
     double last_frame_time = Window::seconds();
     int frames_left = kFramesToSettle;
     std::string title;
+    os::IdleInhibitor idle_inhibitor;
     while (!window.wants_close()) {
         const bool minimized = window.minimized() && !program.is_recording_film();
+        idle_inhibitor.update(program.settings().presenting && !minimized, window.window_id());
         const bool typing = ImGui::GetIO().WantTextInput;
         // Nothing needs to move while the window is minimised.
         const double seconds_until_change = minimized ? kMaxSleep : std::min(program.seconds_until_change(), kMaxSleep);
@@ -78,7 +81,7 @@ void run(Program& program, Window& window, os::FileDialog& file_dialog) {
         if (sleeps) {
             double timeout = seconds_until_change;
             if (typing) timeout = std::min(timeout, kTextCursorBlink);
-            if (file_dialog.waits()) timeout = std::min(timeout, kDialogPollInterval);
+            if (file_dialog.waits() || idle_inhibitor.waits()) timeout = std::min(timeout, kDesktopPollInterval);
             window.wait(timeout);
             // The run was paused, so this time does not advance it.
             const double now = Window::seconds();

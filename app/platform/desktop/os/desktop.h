@@ -1,5 +1,5 @@
 // What only the desktop program needs from the operating system: other programs, graphics and input methods.
-// native_file_dialog.h has the rest.
+// idle_inhibitor.h and native_file_dialog.h have the rest.
 #pragma once
 
 #include <cstdint>

@@ -1,3 +1,5 @@
+// FileDialog and IdleInhibitor for Linux. Both call the XDG desktop portal, a service on D-Bus.
+#include "app/platform/desktop/os/idle_inhibitor.h"
 #include "app/platform/desktop/os/linux_library.h"
 #include "app/platform/desktop/os/native_file_dialog.h"
 
@@ -60,10 +62,10 @@ RAFTARIUM_LOAD(kSystemd, sd_bus_set_fd);
 RAFTARIUM_LOAD(kSystemd, sd_bus_start);
 // NOLINTEND(readability-identifier-naming)
 
-// The dialog is shown by the XDG desktop portal, a service that is called over D-Bus.
 constexpr const char* kPortal = "org.freedesktop.portal.Desktop";
 constexpr const char* kObject = "/org/freedesktop/portal/desktop";
 constexpr const char* kChooser = "org.freedesktop.portal.FileChooser";
+constexpr const char* kInhibit = "org.freedesktop.portal.Inhibit";
 constexpr const char* kRequest = "org.freedesktop.portal.Request";
 
 // How long the bus waits for the portal to open a dialog, which takes 25 seconds on some desktops. The program itself
@@ -79,6 +81,39 @@ struct UnrefMessage {
     void operator()(sd_bus_message* message) const { sd_bus_message_unref(message); }
 };
 using Message = std::unique_ptr<sd_bus_message, UnrefMessage>;
+
+// Returns nullptr on failure.
+Bus open_session_bus() {
+    sd_bus* raw = nullptr;
+    return Bus(sd_bus_open_user != nullptr && sd_bus_open_user(&raw) >= 0 ? raw : nullptr);
+}
+
+// Returns nullptr on failure.
+Bus open_bus_on(int socket) {
+    sd_bus* raw = nullptr;
+    if (sd_bus_new(&raw) < 0) return nullptr;
+    Bus bus(raw);
+    if (sd_bus_set_fd(raw, socket, socket) < 0 || sd_bus_start(raw) < 0) return nullptr;
+    return bus;
+}
+
+// Returns nullptr on failure.
+Message new_portal_call(const Bus& bus, const char* interface, const char* method) {
+    sd_bus_message* raw = nullptr;
+    return Message(sd_bus_message_new_method_call(bus.get(), &raw, kPortal, kObject, interface, method) >= 0 ? raw
+                                                                                                             : nullptr);
+}
+
+// The object path of the request that the portal has started; empty if the reply is an error.
+std::string request_handle(sd_bus_message* reply) {
+    const char* handle = nullptr;
+    if (sd_bus_message_is_method_error(reply, nullptr) > 0 || sd_bus_message_read(reply, "o", &handle) <= 0) return {};
+    return handle;
+}
+
+void close_request(const Bus& bus, const std::string& handle) {
+    sd_bus_call_method_async(bus.get(), nullptr, kPortal, handle.c_str(), kRequest, "Close", nullptr, nullptr, nullptr);
+}
 
 // Adds an entry to the dictionary of options. Returns false on failure.
 template <class... Values>
@@ -167,31 +202,19 @@ struct FileDialog::Connection {
         answer = FileDialogAnswer{kind, std::move(path)};
     }
 
-    bool start(sd_bus* raw) {
-        bus.reset(raw);
+    bool start(Bus opened) {
+        bus = std::move(opened);
+        if (!bus) return false;
         // Subscribes to the responses to all requests, because the object path of a request is not known until the
         // portal returns it.
         return sd_bus_match_signal_async(bus.get(), nullptr, nullptr, nullptr, kRequest, "Response", on_response,
                                          nullptr, this) >= 0;
     }
 
-    bool connect() {
-        if (bus) return true;
-        sd_bus* raw = nullptr;
-        return sd_bus_open_user != nullptr && sd_bus_open_user(&raw) >= 0 && start(raw);
-    }
-
-    bool connect(int socket) {
-        sd_bus* raw = nullptr;
-        return sd_bus_new(&raw) >= 0 && sd_bus_set_fd(raw, socket, socket) >= 0 && sd_bus_start(raw) >= 0 && start(raw);
-    }
-
-    void close(const char* dialog) {
-        sd_bus_call_method_async(bus.get(), nullptr, kPortal, dialog, kRequest, "Close", nullptr, nullptr, nullptr);
-    }
+    bool connect() { return bus || start(open_session_bus()); }
 
     void close_dialog() {
-        if (waiting && !handle.empty()) close(handle.c_str());
+        if (waiting && !handle.empty()) close_request(bus, handle);
         waiting = false;
         handle.clear();
         answer.reset();
@@ -199,10 +222,10 @@ struct FileDialog::Connection {
 
     bool ask(const FileDialogRequest& request, const std::string& parent) {
         ++request_count;
-        sd_bus_message* raw = nullptr;
         const char* const method = request.dialog == Dialog::Open ? "OpenFile" : "SaveFile";
-        if (sd_bus_message_new_method_call(bus.get(), &raw, kPortal, kObject, kChooser, method) < 0) return false;
-        const Message call(raw);
+        const Message call = new_portal_call(bus, kChooser, method);
+        if (!call) return false;
+        sd_bus_message* const raw = call.get();
         if (sd_bus_message_append(raw, "ss", parent.c_str(), request.title.c_str()) < 0) return false;
         if (!add_options(raw, request, token())) return false;
         waiting = sd_bus_call_async(bus.get(), nullptr, raw, on_reply, this, kReplyTimeout) >= 0;
@@ -220,15 +243,13 @@ struct FileDialog::Connection {
     static int on_reply(sd_bus_message* reply, void* data, sd_bus_error*) {
         Connection& connection = *static_cast<Connection*>(data);
         --connection.pending_replies;
-        const char* handle = nullptr;
-        const bool succeeded =
-            sd_bus_message_is_method_error(reply, nullptr) <= 0 && sd_bus_message_read(reply, "o", &handle) >= 0;
-        if (!succeeded) {
+        const std::string handle = request_handle(reply);
+        if (handle.empty()) {
             if (connection.waiting) connection.finish(FileDialogAnswer::Answer::Unavailable);
-        } else if (connection.waiting && std::string_view(handle).ends_with('/' + connection.token())) {
+        } else if (connection.waiting && handle.ends_with('/' + connection.token())) {
             connection.handle = handle;
         } else {
-            connection.close(handle); // the program no longer waits for this dialog
+            close_request(connection.bus, handle); // the program no longer waits for this dialog
         }
         return 0;
     }
@@ -258,7 +279,7 @@ FileDialog::~FileDialog() = default;
 
 FileDialog::FileDialog(int socket, std::chrono::milliseconds timeout) : FileDialog() {
     connection_->timeout = timeout;
-    if (!connection_->connect(socket)) connection_->bus.reset();
+    if (!connection_->start(open_bus_on(socket))) connection_->bus.reset();
 }
 
 bool FileDialog::ask(const FileDialogRequest& request, const std::string& parent) {
@@ -284,6 +305,71 @@ std::optional<FileDialogAnswer> FileDialog::take_answer() {
     }
     connection_->give_up_if_late();
     return std::exchange(connection_->answer, std::nullopt);
+}
+
+// The portal ends the request by itself when the connection closes.
+struct IdleInhibitor::Request {
+    Bus bus;
+    bool asked = false; // stays true after a failure, so that the call is not repeated in every frame
+    bool waiting = false;
+    std::string handle; // empty unless the portal has accepted the request
+
+    void ask(const std::string& window) {
+        constexpr std::uint32_t kIdle = 8; // the other flags would prevent logging out, switching users and suspending
+        asked = true;
+        if (!bus) bus = open_session_bus();
+        if (!bus) return;
+        const Message call = new_portal_call(bus, kInhibit, "Inhibit");
+        if (!call) return;
+        if (sd_bus_message_append(call.get(), "sua{sv}", window.c_str(), kIdle, 1, "reason", "s", "Presentation") < 0)
+            return;
+        waiting = sd_bus_call_async(bus.get(), nullptr, call.get(), on_reply, this, kReplyTimeout) >= 0;
+    }
+
+    void release() {
+        if (!handle.empty()) close_request(bus, std::exchange(handle, {}));
+        asked = false;
+    }
+
+    void process_messages() {
+        int more = 0;
+        do {
+            more = sd_bus_process(bus.get(), nullptr);
+        } while (more > 0);
+        if (more == 0) return;
+        bus.reset(); // the connection to the bus is lost
+        waiting = false;
+        handle.clear();
+    }
+
+    static int on_reply(sd_bus_message* reply, void* data, sd_bus_error*) {
+        Request& request = *static_cast<Request*>(data);
+        request.waiting = false;
+        request.handle = request_handle(reply);
+        return 0;
+    }
+};
+
+IdleInhibitor::IdleInhibitor() : request_(std::make_unique<Request>()) {}
+IdleInhibitor::~IdleInhibitor() = default;
+
+IdleInhibitor::IdleInhibitor(int socket) : IdleInhibitor() {
+    request_->bus = open_bus_on(socket);
+}
+
+void IdleInhibitor::update(bool keep_awake, const std::string& window) {
+    if (request_->bus) request_->process_messages();
+    // A request cannot be closed before the reply has brought its handle.
+    if (request_->waiting || keep_awake == request_->asked) return;
+    if (keep_awake) {
+        request_->ask(window);
+    } else {
+        request_->release();
+    }
+}
+
+bool IdleInhibitor::waits() const {
+    return request_->waiting;
 }
 
 } // namespace app::os

@@ -1,4 +1,5 @@
-// FileDialog where the system has none that the program can use. The program then shows its own.
+// FileDialog and IdleInhibitor where the program can use neither. It then shows its own file dialog.
+#include "app/platform/desktop/os/idle_inhibitor.h"
 #include "app/platform/desktop/os/native_file_dialog.h"
 
 namespace app::os {
@@ -18,6 +19,17 @@ bool FileDialog::waits() const {
 
 std::optional<FileDialogAnswer> FileDialog::take_answer() {
     return std::nullopt;
+}
+
+struct IdleInhibitor::Request {};
+
+IdleInhibitor::IdleInhibitor() = default;
+IdleInhibitor::~IdleInhibitor() = default;
+
+void IdleInhibitor::update(bool, const std::string&) {}
+
+bool IdleInhibitor::waits() const {
+    return false;
 }
 
 } // namespace app::os

@@ -1,4 +1,4 @@
-// desktop.h and native_file_dialog.h for Windows.
+// desktop.h, idle_inhibitor.h and native_file_dialog.h for Windows.
 #include "app/system/os/windows.h"
 
 // These need windows.h first.
@@ -11,6 +11,7 @@
 #include <array>
 
 #include "app/platform/desktop/os/desktop.h"
+#include "app/platform/desktop/os/idle_inhibitor.h"
 #include "app/platform/desktop/os/native_file_dialog.h"
 
 extern "C" HWND glfwGetWin32Window(GLFWwindow* window);
@@ -217,6 +218,35 @@ bool FileDialog::waits() const {
 std::optional<FileDialogAnswer> FileDialog::take_answer() {
     const std::optional<FileDialogRequest> request = std::exchange(connection_->request, std::nullopt);
     return request ? std::optional(show_dialog(*request)) : std::nullopt;
+}
+
+// --- Keeping the screen awake ---
+
+// SetThreadExecutionState would not last, because GLFW resets it when the window leaves full screen.
+struct IdleInhibitor::Request {
+    File handle; // closing it ends the request
+};
+
+IdleInhibitor::IdleInhibitor() = default;
+IdleInhibitor::~IdleInhibitor() = default;
+
+void IdleInhibitor::update(bool keep_awake, const std::string& /*window*/) {
+    if (!keep_awake) request_.reset();
+    if (!keep_awake || request_) return;
+    std::wstring text = L"Presentation";
+    REASON_CONTEXT reason{};
+    reason.Version = POWER_REQUEST_CONTEXT_VERSION;
+    reason.Flags = POWER_REQUEST_CONTEXT_SIMPLE_STRING;
+    reason.Reason.SimpleReasonString = text.data();
+    request_ = std::make_unique<Request>();
+    request_->handle = to_file(PowerCreateRequest(&reason));
+    if (!request_->handle.is_open()) return;
+    PowerSetRequest(handle_of(request_->handle), PowerRequestDisplayRequired);
+    PowerSetRequest(handle_of(request_->handle), PowerRequestSystemRequired);
+}
+
+bool IdleInhibitor::waits() const {
+    return false;
 }
 
 } // namespace app::os

@@ -1,12 +1,14 @@
-// Tests the desktop's file dialog against a fake desktop at the other end of a socket pair.
+// Tests the file dialog and the idle inhibitor against a fake desktop at the other end of a socket pair.
+#include "app/platform/desktop/os/idle_inhibitor.h"
 #include "app/platform/desktop/os/native_file_dialog.h"
 
 #include <gtest/gtest.h>
 
 #include <array>
 #include <filesystem>
+#include <functional>
 #include <map>
-#include <memory>
+#include <utility>
 
 #include "tests/app/interface.h"
 
@@ -25,10 +27,10 @@ TEST(PathOfUri, accepts_only_valid_file_uris) {
         EXPECT_FALSE(app::os::path_of_uri(invalid)) << invalid;
 }
 
-// Records the requests that it receives, and responds when the test calls respond().
-class FakeDesktop {
+// The desktop's end of a socket pair.
+class FakeBus {
   public:
-    explicit FakeDesktop(std::chrono::milliseconds timeout = std::chrono::hours(1)) {
+    FakeBus(sd_bus_message_handler_t on_message, void* data) {
         std::array<int, 2> ends{};
         EXPECT_EQ(::socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0, ends.data()), 0);
         sd_id128_t id{};
@@ -37,33 +39,106 @@ class FakeDesktop {
         EXPECT_GE(sd_bus_set_fd(bus_, ends[0], ends[0]), 0);
         EXPECT_GE(sd_bus_set_server(bus_, 1, id), 0);
         EXPECT_GE(sd_bus_start(bus_), 0);
-        EXPECT_GE(sd_bus_add_filter(bus_, nullptr, on_message, this), 0);
-        portal_ = std::make_unique<app::os::FileDialog>(ends[1], timeout);
+        EXPECT_GE(sd_bus_add_filter(bus_, nullptr, on_message, data), 0);
+        client_socket_ = ends[1];
     }
-    FakeDesktop(const FakeDesktop&) = delete;
-    FakeDesktop& operator=(const FakeDesktop&) = delete;
-    ~FakeDesktop() { disconnect(); }
+    FakeBus(const FakeBus&) = delete;
+    FakeBus& operator=(const FakeBus&) = delete;
+    ~FakeBus() { disconnect(); }
 
-    app::os::FileDialog& portal() { return *portal_; }
+    sd_bus* get() const { return bus_; }
+    int client_socket() const { return client_socket_; }
     void disconnect() { bus_ = sd_bus_close_unref(bus_); }
 
     // Processes messages at both ends until there are none left.
-    std::optional<app::FileDialogAnswer> settle() {
-        std::optional<app::FileDialogAnswer> answer;
+    void settle(const std::function<void()>& poll_client) {
         for (int idle_rounds = 0; idle_rounds < 3; ++idle_rounds) {
-            if (auto received = portal_->take_answer()) answer = std::move(received);
+            poll_client();
             while (bus_ != nullptr && sd_bus_process(bus_, nullptr) > 0)
                 idle_rounds = 0;
         }
+    }
+
+  private:
+    sd_bus* bus_ = nullptr;
+    int client_socket_ = -1;
+};
+
+class IdlePortal : public testing::Test {
+  public:
+    using Calls = std::vector<std::string>;
+
+    // Returns the calls that the desktop receives.
+    Calls settle(bool keep_awake) {
+        bus.settle([&] { inhibitor.update(keep_awake, "x11:1a"); });
+        EXPECT_FALSE(inhibitor.waits());
+        return std::exchange(calls_, {});
+    }
+
+    bool refuses = false;
+    FakeBus bus{on_message, this};
+    app::os::IdleInhibitor inhibitor{bus.client_socket()};
+
+  private:
+    static int on_message(sd_bus_message* message, void* data, sd_bus_error*) {
+        auto& self = *static_cast<IdlePortal*>(data);
+        if (sd_bus_message_is_method_call(message, "org.freedesktop.portal.Request", "Close") > 0) {
+            self.calls_.push_back(std::string("Close ") + sd_bus_message_get_path(message));
+            return 1;
+        }
+        if (sd_bus_message_is_method_call(message, "org.freedesktop.portal.Inhibit", "Inhibit") <= 0) return 0;
+        const char* window = "";
+        std::uint32_t flags = 0;
+        EXPECT_GT(sd_bus_message_read(message, "su", &window, &flags), 0);
+        self.calls_.push_back(std::string("Inhibit ") + window + " " + std::to_string(flags));
+        if (self.refuses) return sd_bus_reply_method_errorf(message, SD_BUS_ERROR_SERVICE_UNKNOWN, "nobody");
+        return sd_bus_reply_method_return(message, "o", "/request");
+    }
+
+    Calls calls_;
+};
+
+TEST_F(IdlePortal, keeps_the_screen_awake_only_during_a_presentation) {
+    EXPECT_EQ(settle(false), Calls{});
+    EXPECT_EQ(settle(true), Calls{"Inhibit x11:1a 8"});
+    EXPECT_EQ(settle(false), Calls{"Close /request"});
+
+    // This presentation ends before the desktop has replied.
+    inhibitor.update(true, "x11:1a");
+    EXPECT_TRUE(inhibitor.waits());
+    EXPECT_EQ(settle(false), (Calls{"Inhibit x11:1a 8", "Close /request"}));
+}
+
+TEST_F(IdlePortal, does_not_repeat_a_refused_request) {
+    refuses = true;
+    EXPECT_EQ(settle(true), Calls{"Inhibit x11:1a 8"});
+    EXPECT_EQ(settle(false), Calls{});
+}
+
+// Records the requests for dialogs, and responds when the test calls respond().
+class FakeDesktop {
+  public:
+    explicit FakeDesktop(std::chrono::milliseconds timeout = std::chrono::hours(1))
+        : portal_(bus_.client_socket(), timeout) {}
+
+    app::os::FileDialog& portal() { return portal_; }
+    void disconnect() { bus_.disconnect(); }
+
+    std::optional<app::FileDialogAnswer> settle() {
+        std::optional<app::FileDialogAnswer> answer;
+        bus_.settle([&] {
+            if (auto received = portal_.take_answer()) answer = std::move(received);
+        });
         return answer;
     }
 
     void respond(std::uint32_t outcome, const char* uri) {
         sd_bus_message* signal = nullptr;
-        ASSERT_GE(
-            sd_bus_message_new_signal(bus_, &signal, handle.c_str(), "org.freedesktop.portal.Request", "Response"), 0);
+        ASSERT_GE(sd_bus_message_new_signal(bus_.get(), &signal, handle.c_str(), "org.freedesktop.portal.Request",
+                                            "Response"),
+                  0);
         ASSERT_GE(sd_bus_message_append(signal, "ua{sv}", outcome, 2, "choices", "as", 0, "uris", "as", 1, uri), 0);
-        ASSERT_GE(sd_bus_send(bus_, signal, nullptr), 0);
+        ASSERT_GE(sd_bus_send(bus_.get(), signal, nullptr), 0);
         sd_bus_message_unref(signal);
     }
 
@@ -105,8 +180,8 @@ class FakeDesktop {
         return sd_bus_reply_method_return(message, "o", self.handle.c_str());
     }
 
-    sd_bus* bus_ = nullptr;
-    std::unique_ptr<app::os::FileDialog> portal_;
+    FakeBus bus_{on_message, this};
+    app::os::FileDialog portal_;
 };
 
 app::FileDialogRequest make_request(app::Dialog dialog) {
