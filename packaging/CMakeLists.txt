@@ -47,5 +47,5 @@ set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 # What it links says dpkg-shlibdeps; OpenGL, EGL and sd-bus are loaded only when it runs.
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_DEPENDS "libegl1, libgl1, libgl1-mesa-dri")
-set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "ffmpeg, libsystemd0, xdg-utils")
+set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "ffmpeg, libsystemd0, x11-utils | zenity | kdialog | libnotify-bin, xdg-utils")
 include(CPack)

@@ -143,7 +143,10 @@ int run_window(const StartupRequest& request) {
     if (const auto* error = std::get_if<std::string>(&startup)) return report_error(*error);
     const WindowGeometry placement = request.picture ? WindowGeometry{} : std::get<Startup>(startup).settings.window;
     auto opened = Window::open({.width = 1600, .height = 1000, .title = "Raftarium", .placement = placement});
-    if (const auto* error = std::get_if<std::string>(&opened)) return report_error(*error);
+    if (const auto* error = std::get_if<std::string>(&opened)) {
+        if (!request.picture) os::show_error_on_desktop(*error);
+        return report_error(*error);
+    }
     Window& window = *std::get<std::unique_ptr<Window>>(opened);
 
     os::FileDialog file_dialog;

@@ -28,6 +28,10 @@ Advice advice();
 // command that opens addresses.
 bool open_address(const std::string& address);
 
+// Lets another program show the message, unless standard error is a terminal. Does not wait for the user. It does
+// nothing on Windows, where report_fatal_error shows a message box.
+void show_error_on_desktop(const std::string& message);
+
 // A child process whose standard input and standard error are pipes.
 class Process {
   public:

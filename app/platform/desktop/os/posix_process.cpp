@@ -26,11 +26,11 @@ constexpr std::string_view kOpener = "xdg-open";
 #endif
 
 // The path of the command; empty if it is not installed.
-std::string find_opener() {
+std::string find_command(std::string_view name) {
     const std::string folders = environment_variable("PATH");
     for (std::string_view rest = folders; !rest.empty();) {
         const std::size_t end = rest.find(':');
-        std::string path = std::string(rest.substr(0, end)) + '/' + std::string(kOpener);
+        std::string path = std::string(rest.substr(0, end)) + '/' + std::string(name);
         if (::access(path.c_str(), X_OK) == 0) return path;
         rest.remove_prefix(end == std::string_view::npos ? rest.size() : end + 1);
     }
@@ -47,13 +47,21 @@ bool open_pipe(File& read_end, File& write_end) {
     return true;
 }
 
-} // namespace
+std::vector<char*> to_argv(const std::vector<std::string>& arguments) {
+    std::vector<char*> argv;
+    argv.reserve(arguments.size() + 1);
+    for (const std::string& argument : arguments)
+        argv.push_back(const_cast<char*>(argument.c_str()));
+    argv.push_back(nullptr);
+    return argv;
+}
 
-// Runs the command without a shell, which could interpret parts of the address. Forks twice, so that the program need
-// not wait for the browser and leaves no zombie process.
-bool open_address(const std::string& address) {
-    const std::string path = find_opener();
-    if (!address.starts_with("https://") || path.empty()) return false;
+// Runs the command without a shell, which could interpret parts of the arguments. Forks twice, so that the program need
+// not wait for it and leaves no zombie process. Returns false if the command is not installed.
+bool start_detached(const std::vector<std::string>& arguments) {
+    const std::string path = find_command(arguments.front());
+    if (path.empty()) return false;
+    const std::vector<char*> argv = to_argv(arguments);
     const pid_t child = ::fork();
     if (child < 0) return false;
     if (child == 0) {
@@ -63,7 +71,11 @@ bool open_address(const std::string& address) {
             // and its helpers need the default handlers.
             for (const int signal : {SIGPIPE, SIGXFSZ})
                 ::signal(signal, SIG_DFL);
-            ::execl(path.c_str(), path.c_str(), address.c_str(), static_cast<char*>(nullptr));
+            // Otherwise a script that reads this program's output would wait for the command too.
+            const int null_device = ::open("/dev/null", O_RDWR);
+            for (const int stream : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO})
+                ::dup2(null_device, stream);
+            ::execv(path.c_str(), argv.data());
             ::_exit(127);
         }
         ::_exit(0);
@@ -71,6 +83,27 @@ bool open_address(const std::string& address) {
     int status = 0;
     ::waitpid(child, &status, 0);
     return true;
+}
+
+} // namespace
+
+bool open_address(const std::string& address) {
+    return address.starts_with("https://") && start_detached({std::string(kOpener), address});
+}
+
+// A desktop sends standard error to a log, which a program cannot tell from a script's pipe.
+void show_error_on_desktop(const std::string& message) {
+    const bool has_display =
+        !environment_variable("DISPLAY").empty() || !environment_variable("WAYLAND_DISPLAY").empty();
+    if (!has_display || is_terminal(Stream::Error)) return;
+    const std::vector<std::vector<std::string>> commands{
+        {"zenity", "--error", "--no-markup", "--title", "Raftarium", "--text", message},
+        {"kdialog", "--title", "Raftarium", "--error", message},
+        {"xmessage", "-center", "-title", "Raftarium", message},
+        {"notify-send", "Raftarium", message}};
+    for (const std::vector<std::string>& command : commands) {
+        if (start_detached(command)) return;
+    }
 }
 
 std::string Process::path_for(const AtomicFile& output) {
@@ -84,11 +117,7 @@ std::unique_ptr<Process> Process::start(const std::vector<std::string>& argument
     File input;
     File errors;
     if (!open_pipe(input, process->input_) || !open_pipe(process->errors_, errors)) return nullptr;
-    std::vector<char*> argv;
-    argv.reserve(arguments.size() + 1);
-    for (const std::string& argument : arguments)
-        argv.push_back(const_cast<char*>(argument.c_str()));
-    argv.push_back(nullptr);
+    const std::vector<char*> argv = to_argv(arguments);
 
     posix_spawn_file_actions_t files;
     posix_spawnattr_t attributes;

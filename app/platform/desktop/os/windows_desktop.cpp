@@ -96,6 +96,8 @@ bool open_address(const std::string& address) {
                                                    SW_SHOWNORMAL)) > kLastErrorCode;
 }
 
+void show_error_on_desktop(const std::string& /*message*/) {}
+
 std::string Process::path_for(const AtomicFile& output) {
     return output.temporary_path().empty() ? "NUL" : output.temporary_path();
 }
