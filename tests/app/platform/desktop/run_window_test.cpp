@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 #include <sys/wait.h>
 #include <unistd.h>
+#include <nlohmann/json.hpp>
 
 #include <cmath>
 #include <csignal>
@@ -105,11 +106,17 @@ class Driver {
         start();
     }
 
-    void run_xdotool(const std::string& commands) {
+    void run(const std::string& command) {
         if (testing::Test::HasFailure()) return; // do not wait for more timeouts after the first failure
-        Process xdotool(environment_ + "timeout 60 xdotool " + commands + " >&2");
-        EXPECT_TRUE(wait_until([&] { return xdotool.ended(); }));
-        EXPECT_TRUE(xdotool.succeeded()) << commands;
+        Process process(environment_ + "timeout 60 " + command + " >&2");
+        EXPECT_TRUE(wait_until([&] { return process.ended(); }));
+        EXPECT_TRUE(process.succeeded()) << command;
+    }
+
+    void run_xdotool(const std::string& commands) { run("xdotool " + commands); }
+
+    nlohmann::json saved_settings() const {
+        return nlohmann::json::parse(app_tests::read_text_file(folder_.path() / "raftarium" / "settings.json"));
     }
 
     void click(render::Point at) {
@@ -238,7 +245,10 @@ TEST(RunWindow, responds_to_mouse_and_keyboard) {
     EXPECT_EQ(twin.world().clients.size(), 1U);
 
     driver.key(ImGuiKey_Escape, "Escape");
+    driver.run("setxkbmap ch"); // on a Swiss keyboard, + is Shift and 1
+    driver.run_xdotool("key ctrl+shift+1");
     EXPECT_TRUE(driver.quit());
+    EXPECT_GT(driver.saved_settings().value("text_percent", 100), 100);
 }
 
 // Two of the gestures move the time, so that the run does not depend on the speed of the machine.
