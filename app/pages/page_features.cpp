@@ -1,7 +1,6 @@
-// What the pages Learn, Teach and Your Raft offer to the program.
+// What the pages Learn and Your Raft offer to the program.
 #include "app/framework/feature.h"
 #include "app/pages/learn_screen.h"
-#include "app/pages/teach_screen.h"
 #include "app/pages/topic_screen.h"
 #include "app/pages/your_raft_screen.h"
 
@@ -11,7 +10,7 @@ namespace {
 bool show_topic(const Workspace& workspace, const Screen* /*top*/, const Action& action, Actions& consequences) {
     const auto* show = action.get_if<ShowTopic>();
     const Topic* topic = show == nullptr ? nullptr : workspace.course.topic(show->id);
-    if (topic == nullptr) return false;
+    if (topic == nullptr || topic->is_lecture_plan()) return false;
     consequences.emplace_back(PushScreen{std::make_shared<TopicScreen>(workspace, *topic)});
     return true;
 }
@@ -20,10 +19,6 @@ bool show_topic(const Workspace& workspace, const Screen* /*top*/, const Action&
 
 Feature learn_feature() {
     return {.places = {{"learn", make_screen<LearnScreen>}}, .apply = show_topic};
-}
-
-Feature teach_feature() {
-    return {.places = {{"teach", make_screen<TeachScreen>}}};
 }
 
 Feature your_raft_feature() {

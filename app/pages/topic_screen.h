@@ -1,4 +1,4 @@
-// The page of a topic, of the core path, or of another list such as a lecture plan.
+// The page of a topic, of the core path, or of another list such as that of all scenarios.
 #pragma once
 
 #include "app/framework/ui/screen.h"

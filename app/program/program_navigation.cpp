@@ -118,7 +118,7 @@ void Program::handle(const NavigationAction& action) {
                        stack_.back().number = number;
                    },
                    [&](const ShowPlace& place) { open_page("place=" + place.id); },
-                   // Learn opens the topics that exist, so only an unknown one arrives here.
+                   // Learn and Teach open the topics that exist, so only an unknown one arrives here.
                    [&](const ShowTopic& topic) { show_error(view_state_, "error.link_part", "topic=" + topic.id); },
                    [&](ShowRun) { push(play_.run); },
                    [&](OpenNextItem) {

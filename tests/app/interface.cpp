@@ -129,7 +129,7 @@ std::vector<std::string> shipped_names(const std::string& folder) {
 
 std::string test_name(std::string name) {
     std::ranges::replace_if(
-        name, [](char c) { return c == '-' || c == '.'; }, '_');
+        name, [](char c) { return c == '-' || c == '.' || c == '='; }, '_');
     return name;
 }
 
@@ -175,6 +175,7 @@ Interface::Interface(Setup setup)
                      .offers_last_run = setup.offers_last_run,
                      .paint_png = {},
                      .open_desktop_dialog = std::move(setup.open_desktop_dialog),
+                     .may_resume = setup.may_resume,
                      .page = setup.page,
                      .lesson = std::move(lesson),
                      .at = setup.at});

@@ -48,6 +48,7 @@ struct Setup {
     std::function<void()> before_first_frame = {};
     std::string page = {};             // such as "place=learn"; it opens instead of the scenario
     std::filesystem::path assets = {}; // the shipped ones if empty
+    bool may_resume = false;           // see app::Startup
 };
 
 // Loads a shipped lesson. Throws if it has errors.

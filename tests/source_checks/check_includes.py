@@ -35,6 +35,7 @@ APP = {
     "app/lab": BASE,
     "app/practice": BASE,
     "app/homework": [*BASE, "app/practice"],
+    "app/teach": BASE,
     "app/pages": BASE,
     "app/program": BASE,
     "app/platform": [*BASE, "app/program"],

@@ -127,10 +127,13 @@ render::Box card_frame(const Style& style, ImVec2 size, bool is_hovered, bool is
             {is_hovered || is_highlighted ? theme.text : theme.border, is_highlighted ? 2.0F : 1.0F}};
 }
 
+std::string minutes_text(const Style& style, int minutes) {
+    return style.catalog.fill("course.minutes", {{"minutes", std::to_string(minutes)}});
+}
+
 Card card_of(const Style& style, const Course& course, const CourseItem& item) {
     std::string caption(style.text("kind." + std::string(item.kind)));
-    if (item.minutes > 0)
-        caption += " · " + style.catalog.fill("course.minutes", {{"minutes", std::to_string(item.minutes)}});
+    if (item.minutes > 0) caption += " · " + minutes_text(style, item.minutes);
     if (const std::string rating = course.kind_of(item).rating_text(item); !rating.empty()) caption += " · " + rating;
     return {.id = item.key(),
             .title = course.title(item, style.languages.get(style.language)),

@@ -18,6 +18,9 @@ struct Card {
     bool is_highlighted = false;
 };
 
+// "5 min".
+std::string minutes_text(const Style& style, int minutes);
+
 Card card_of(const Style& style, const Course& course, const CourseItem& item);
 std::vector<Card> cards_of(const Style& style, const Course& course, const std::vector<const CourseItem*>& items);
 Card card_of(const Style& style, const Course& course, const Topic& topic);

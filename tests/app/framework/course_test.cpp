@@ -149,7 +149,7 @@ TEST(Course, each_kind_of_ending_offers_the_next_item_and_is_remembered) {
 
 TEST(Course, a_lecture_plan_leads_on_in_its_own_order) {
     Interface ui({.page = "place=teach"});
-    ui.choose({"topic.lecture-45", "lesson=why-random-timeouts"});
+    ui.choose({"topic.lecture-45", "item3"});
     finish_lesson(ui);
     ui.press("PgDn");
     ui.press("PgDn");

@@ -242,17 +242,14 @@ TEST(LessonWindow, next_lesson_starts_at_its_first_step) {
     app_tests::Setup setup = walkthrough();
     setup.folder = folder.path();
     Interface ui(setup);
-    // Leaves a lesson after its first step, and then reaches it again as the one that follows the walkthrough.
-    ui.choose({"place_learn", "topic.elections", "lesson=why-random-timeouts"});
+    // Leaves a lesson after its first step, and then reaches it again as the item that follows a challenge.
+    ui.choose({"place_learn", "topic.elections", "lesson=terms-are-a-clock"});
     finish_step(ui);
     ui.key(ImGuiKey_Enter);
     ASSERT_GT(lesson_of(ui).step(), 0U);
-    ui.apply(app::OpenLink{"#topic=lecture-90"});
-    ui.click("lesson=walkthrough");
-    go_to(ui, "sandbox");
-    finish_step(ui);
-    ui.click("lesson_next");
-    EXPECT_EQ(ui.program().screen().item()->id, "why-random-timeouts");
+    ui.apply(app::OpenLink{"#challenge=elect-a-leader"});
+    ui.choose({"title_menu", "skip_item"});
+    EXPECT_EQ(ui.program().screen().item()->id, "terms-are-a-clock");
     EXPECT_EQ(lesson_of(ui).step(), 0U);
 }
 

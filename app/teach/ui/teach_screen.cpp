@@ -1,11 +1,33 @@
-#include "app/pages/teach_screen.h"
+#include "app/teach/ui/teach_screen.h"
 
 #include "app/framework/ui/cards.h"
 #include "app/play/lesson/run_as_lesson.h"
 #include "app/play/ui/dialogs/cluster_dialog.h"
 #include "app/play/ui/play_state.h"
+#include "app/teach/ui/plan_screen.h"
 
 namespace app {
+namespace {
+
+// The lecturer's own plans come first, in the order of their titles.
+std::vector<Card> plan_cards(const Style& style, const Workspace& workspace) {
+    std::vector<Card> cards;
+    for (const auto& [id, plan] : workspace.shared.get<PlanLibrary>().plans()) {
+        const auto pictured = std::ranges::find_if(
+            plan.items, [&](const PlanItem& item) { return workspace.course.find(item.key) != nullptr; });
+        cards.push_back({.id = id,
+                         .title = title_of(plan, workspace),
+                         .caption = length_text(plan, workspace),
+                         .actions = {ShowTopic{id}},
+                         .picture = pictured != plan.items.end() ? pictured->key : ""});
+    }
+    std::ranges::stable_sort(cards, {}, &Card::title);
+    std::ranges::move(topic_cards(style, workspace.course, "teach"), std::back_inserter(cards));
+    cards.push_back(tool_card(style, "teach.new_plan", {OpenPlan{.is_editing = true}}));
+    return cards;
+}
+
+} // namespace
 
 ScreenLayout TeachScreen::draw(const Style& style, const WindowContext& context, Actions& actions) {
     const Course& course = context.course;
@@ -23,7 +45,7 @@ ScreenLayout TeachScreen::draw(const Style& style, const WindowContext& context,
     draw_column(style, "###teach", kPageWidth, [&] {
         page_heading(style, "place.teach");
         reminder_rows(style, workspace(), place(), /*max_count=*/SIZE_MAX, actions);
-        card_grid(style, course, style.text("teach.plans"), topic_cards(style, course, place()), actions);
+        card_grid(style, course, style.text("teach.plans"), plan_cards(style, workspace()), actions);
         card_grid(style, course, style.text("teach.homework"), tools, actions);
         card_grid(style, course, style.text("teach.slides"),
                   {tool_card(style, "exam.title", {OpenSetup{}}),

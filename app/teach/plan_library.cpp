@@ -1,0 +1,123 @@
+#include "app/teach/plan_library.h"
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <charconv>
+
+#include "app/framework/user_json.h"
+#include "raft/core/join.h"
+#include "raft/file/text/typed_text.h"
+#include "raft/practice/assignment.h"
+
+namespace app {
+
+// --- Plans ---
+
+std::string PlanLibrary::add(const LecturePlan& plan) {
+    for (const auto& [id, known] : plans_) {
+        if (known == plan) return id;
+    }
+    std::uint64_t number = practice::hash_of_text(0, write_plan(plan)) % 100'000'000;
+    const auto id = [&] { return std::string(kOwnPlanPrefix) + std::to_string(number); };
+    while (plans_.contains(id()))
+        ++number;
+    replace(id(), plan);
+    return id();
+}
+
+void PlanLibrary::replace(const std::string& id, LecturePlan plan) {
+    plans_[id] = std::move(plan);
+    sync();
+}
+
+void PlanLibrary::remove(const std::string& id) {
+    plans_.erase(id);
+    sync();
+}
+
+nlohmann::json PlanLibrary::to_json() const {
+    nlohmann::json root{{"plans", nlohmann::json::object()}};
+    for (const auto& [id, plan] : plans_)
+        root["plans"][id] = write_plan(plan);
+    return root;
+}
+
+void PlanLibrary::load(const nlohmann::json& root) {
+    plans_.clear();
+    for (const auto& [id, text] : member_of(root, "plans").items()) {
+        auto read = text.is_string() ? read_plan(text.get<std::string>()) : std::nullopt;
+        if (auto* plan = read ? std::get_if<LecturePlan>(&*read) : nullptr) plans_[id] = std::move(*plan);
+    }
+}
+
+nlohmann::json PlanLibrary::merge(const JsonVersions& root) const {
+    return merge_members(root);
+}
+
+std::optional<LecturePlan> find_plan(const Workspace& workspace, const std::string& id) {
+    const auto& own = workspace.shared.get<PlanLibrary>().plans();
+    if (const auto found = own.find(id); found != own.end()) return found->second;
+    const Topic* topic = workspace.course.topic(id);
+    if (topic == nullptr || !topic->is_lecture_plan()) return std::nullopt;
+    return plan_of(*topic, workspace.language());
+}
+
+// --- Positions ---
+
+std::string position_parameters(const LecturePosition& position) {
+    std::string text = "item=" + std::to_string(position.item + 1);
+    if (!position.step.empty()) text += "&step=" + raft::join(position.step, ".");
+    std::ranges::replace(text, ' ', '~');
+    return text;
+}
+
+bool is_position_parameter(std::string_view name) {
+    return name == "item" || name == "step";
+}
+
+std::optional<LecturePosition> read_position(const std::string& plan, std::string_view parameters) {
+    constexpr std::size_t kMaxWords = 500; // a challenge replays each of them
+    LecturePosition position{plan};
+    std::size_t number = 0;
+    for (const std::string_view parameter : file::split_at(parameters, '&')) {
+        std::string value(parameter.substr(parameter.find('=') + 1));
+        std::ranges::replace(value, '~', ' ');
+        if (parameter.starts_with("item=")) std::from_chars(value.data(), value.data() + value.size(), number);
+        if (!parameter.starts_with("step=")) continue;
+        for (const std::string_view word : file::split_at(value, '.')) {
+            if (position.step.size() < kMaxWords) position.step.emplace_back(word);
+        }
+    }
+    if (number == 0) return std::nullopt;
+    position.item = number - 1;
+    return position;
+}
+
+LastLecture::LastLecture(std::filesystem::path file) : file_(std::move(file)) {
+    const nlohmann::json root = read_user_json(file_);
+    const nlohmann::json& plan = member_of(root, "plan");
+    const nlohmann::json& position = member_of(root, "position");
+    const nlohmann::json& running_at = member_of(root, "running_at");
+    if (plan.is_string() && position.is_string())
+        position_ = read_position(plan.get<std::string>(), position.get<std::string>());
+    if (running_at.is_number_integer()) running_at_ = running_at.get<std::time_t>();
+}
+
+bool LastLecture::was_interrupted() const {
+    constexpr double kMaxSeconds = 3600;
+    return position_ && std::difftime(std::time(nullptr), running_at_) < kMaxSeconds;
+}
+
+// A failed write is not reported, because a notice at each step would disturb the lecture more than the loss would.
+void LastLecture::store(const std::optional<LecturePosition>& position, bool is_running) {
+    if (position == position_ && is_running == (running_at_ != 0)) return;
+    position_ = position;
+    running_at_ = is_running ? std::time(nullptr) : 0;
+    nlohmann::json root = nlohmann::json::object();
+    if (position)
+        root = {{"plan", position->plan}, {"position", position_parameters(*position)}, {"running_at", running_at_}};
+    if (!file_.empty()) write_user_file(file_, root.dump() + '\n');
+}
+
+} // namespace app

@@ -1,0 +1,67 @@
+// The lecturer's own plans and the position of the last lecture, persisted across launches.
+#pragma once
+
+#include <ctime>
+
+#include "app/framework/shared_file.h"
+#include "app/teach/lecture_plan.h"
+
+namespace app {
+
+// The id of each of the lecturer's own plans begins with this. A shipped plan has the id of its topic.
+inline constexpr std::string_view kOwnPlanPrefix = "plan-";
+
+class PlanLibrary final : public SharedFile {
+  public:
+    // With an empty path, nothing is persisted.
+    explicit PlanLibrary(std::filesystem::path file) : SharedFile(std::move(file)) { sync(); }
+
+    const std::map<std::string, LecturePlan>& plans() const { return plans_; } // by id
+    // Returns the id of an equal plan if there is one. A new id depends only on the plan, unless it is taken.
+    std::string add(const LecturePlan& plan);
+    void replace(const std::string& id, LecturePlan plan);
+    void remove(const std::string& id);
+
+  private:
+    nlohmann::json to_json() const override;
+    void load(const nlohmann::json& root) override;
+    nlohmann::json merge(const JsonVersions& root) const override;
+
+    std::map<std::string, LecturePlan> plans_;
+};
+
+// Finds one of the lecturer's own plans, or a shipped one.
+std::optional<LecturePlan> find_plan(const Workspace& workspace, const std::string& id);
+
+struct LecturePosition {
+    std::string plan; // its id
+    std::size_t item = 0;
+    std::vector<std::string> step = {}; // see LectureStep
+
+    friend bool operator==(const LecturePosition&, const LecturePosition&) = default;
+};
+
+// Writes the parameters of a link, such as "item=2&step=timeout~A.deliver~0". They count items from 1.
+std::string position_parameters(const LecturePosition& position);
+bool is_position_parameter(std::string_view name);
+// Returns nullopt if the parameters name no item.
+std::optional<LecturePosition> read_position(const std::string& plan, std::string_view parameters);
+
+// It has a small file of its own, because each step of a lecture writes it.
+class LastLecture {
+  public:
+    // With an empty path, nothing is persisted.
+    explicit LastLecture(std::filesystem::path file);
+
+    const std::optional<LecturePosition>& position() const { return position_; }
+    // Returns whether the program has ended during that lecture, so recently that the class may still be waiting.
+    bool was_interrupted() const;
+    void store(const std::optional<LecturePosition>& position, bool is_running);
+
+  private:
+    std::filesystem::path file_;
+    std::optional<LecturePosition> position_;
+    std::time_t running_at_ = 0; // when the last step was shown; 0: the lecturer has left the lecture
+};
+
+} // namespace app
