@@ -74,7 +74,17 @@ EMSCRIPTEN_KEEPALIVE bool raftarium_closes(Page* page) {
     const bool has_focus = view_state.keyboard_focus || ImGui::GetIO().WantTextInput;
     const bool has_selection = view_state.selected || view_state.zoomed_node || view_state.compared_branch;
     const bool can_leave_page = page->program().is_on_page() && page->program().can_go_back();
-    return has_overlay || has_focus || has_selection || can_leave_page;
+    return has_overlay || has_focus || has_selection || can_leave_page || page->program().is_lecturing();
+}
+
+// Returns whether F5 must not reload the page, because clickers send it.
+EMSCRIPTEN_KEEPALIVE bool raftarium_is_lecturing(Page* page) {
+    return page->program().is_lecturing();
+}
+
+// Returns whether the screen should stay awake.
+EMSCRIPTEN_KEEPALIVE bool raftarium_is_presenting(Page* page) {
+    return page->program().settings().presenting;
 }
 
 // Called when a touch that began at (x, y) has moved; see scroll_by_touch.

@@ -100,7 +100,7 @@ void Page::update_page() {
         script::request_persistent_storage();
     }
     // A link that has opened a run stays in the address until the user changes that run.
-    Location location{program_.screen().address(), program_.visit(),
+    Location location{program_.address(), program_.visit(),
                       program_.lesson() == nullptr ? program_.session().version() : 0};
     if (location != location_) script::set_location(location.parameters, location.visit);
     location_ = std::move(location);
@@ -110,7 +110,7 @@ void Page::go(const std::string& link, int visit) {
     // A screen that is still on the stack has kept its state, so the link is opened only if the screen is gone or the
     // link names another step ("beat") of its lesson.
     const bool has_returned = program_.return_to(visit);
-    const bool is_at_link = ("#" + program_.screen().address()).starts_with(link + "&");
+    const bool is_at_link = ("#" + program_.address()).starts_with(link + "&");
     const bool names_other_step = link.find("beat=") != std::string::npos && !is_at_link;
     if (!has_returned || names_other_step) program_.apply(OpenLink{link});
     location_ = {};

@@ -72,6 +72,18 @@ function draw() {
   if (still <= 0) wake();
   else frame_timer = setTimeout(wake, still * 1000);
   store_files();
+  keep_screen_awake();
+}
+
+// A browser takes the lock away from a hidden page, so it is requested again when the page returns. It may also refuse.
+let wake_lock = null; // a promise
+function keep_screen_awake() {
+  if (call("is_presenting", page) && !document.hidden) {
+    wake_lock ??= navigator.wakeLock?.request("screen").catch(() => null);
+  } else {
+    wake_lock?.then((lock) => lock?.release());
+    wake_lock = null;
+  }
 }
 
 // --- files ----------------------------------------------------------------------------------------------------------
@@ -224,7 +236,9 @@ const services = {
     // The address that has opened a screen may say more than `place`, such as a whole run.
     const arrives = returning || !visit_of_entry();
     if (!arrives && visit === visit_of_entry()) has_acted = true;
-    const parameters = !place || (arrives && !is_step) ? now : [place, as_opened].filter(Boolean).join("&");
+    // A lecture's address names a stored plan. If the browser stores nothing, it keeps the plan of the link too.
+    const plan = place.startsWith("topic=plan-") && storage.is_failing() ? only(now, "run") : "";
+    const parameters = !place || (arrives && !is_step) ? now : [place, plan, as_opened].filter(Boolean).join("&");
     const same_place = visit === visit_of_entry() && (!is_step || without(now, "lang") === without(parameters, "lang"));
     if (same_place && now === parameters) return;
     // In a frame, the history belongs to the surrounding page. Going back must not add new entries.
@@ -310,8 +324,11 @@ function listen_to_keys() {
   const ours = (event) => !(event.ctrlKey || event.metaKey) || with_control.has(code_of(event)) || is_modifier(event);
   const modifiers = (event) => (event.ctrlKey || event.metaKey ? 1 : 0) + (event.shiftKey ? 2 : 0) + (event.altKey ? 4 : 0);
   addEventListener("keydown", (event) => {
+    const is_from_clicker = event.code === "F5" && !event.ctrlKey && call("is_lecturing", page);
+    if (is_from_clicker) event.preventDefault();
     if (left) return;
-    if (!page || event.target.closest("dialog") || event.isComposing || event.keyCode === 229 || !ours(event) || event.altKey || ["F5", "F11", "F12"].includes(event.code)) return;
+    const is_for_browser = ["F5", "F11", "F12"].includes(event.code) && !is_from_clicker;
+    if (!page || event.target.closest("dialog") || event.isComposing || event.keyCode === 229 || !ours(event) || event.altKey || is_for_browser) return;
     if (code_of(event) === "KeyV" && (event.ctrlKey || event.metaKey)) return; // the text arrives with the paste event
     if (in_frame && event.key === "Tab" && !call("uses_tab", page)) return void (left = true); // on to the surrounding page
     const writes = document.activeElement === field && event.key.length === 1 && !event.ctrlKey && !event.metaKey;
@@ -474,7 +491,7 @@ async function start() {
   new ResizeObserver(wake).observe(canvas);
   // A phone's keyboard covers the lower part of the page without resizing it.
   visualViewport?.addEventListener("resize", () => { if (visualViewport.scale === 1) canvas.style.height = visualViewport.height + "px"; });
-  addEventListener("visibilitychange", () => document.hidden || wake());
+  addEventListener("visibilitychange", () => (document.hidden ? keep_screen_awake() : wake()));
   // Dear ImGui learns the sizes of its windows in the first frames. Show the canvas only once the layout is stable.
   for (let frame = 0; frame < 3; ++frame) draw();
   document.getElementById("wait").hidden = true;
