@@ -55,14 +55,6 @@ std::string idea_note(const ChallengePlayer& player, const Catalog& catalog) {
     return std::string(catalog.get(player.is_homework() ? "practice.idea_restart" : "practice.idea_restart_or_ask"));
 }
 
-// Returns the word of an answer that names the world's mistake.
-std::string guilty_suspect(const practice::Attempt& attempt) {
-    for (const raft::Mistake suspect : attempt.challenge().suspects) {
-        if (attempt.world().config.options.mistakes.contains(suspect)) return practice::write_suspect(suspect);
-    }
-    return {};
-}
-
 } // namespace
 
 ChallengePlayer::ChallengePlayer(const practice::Exercise& exercise, const practice::Answer& answer, bool is_homework,
@@ -331,13 +323,18 @@ void ChallengePlayer::ask_for_hint() {
     find_next_move();
 }
 
+// Returns whether the solution continues the moves so far. It may have marked another of the faulty lines.
+bool ChallengePlayer::follows(const practice::Answer& solution) const {
+    const practice::Answer own = answer();
+    const int first_move = line_ ? 1 : 0;
+    return own.size() < solution.size() &&
+           std::equal(own.begin() + first_move, own.end(), solution.begin() + first_move);
+}
+
 void ChallengePlayer::find_next_move() {
     // A new search might find another solution of the same length, and lead the student back and forth.
-    const practice::Answer moves = answer();
-    const auto [own, next] = std::ranges::mismatch(moves, solution_);
-    const bool follows_solution = own == moves.end() && next != solution_.end();
-    if (follows_solution) {
-        hinted_move_ = find_move(*next);
+    if (follows(solution_)) {
+        hinted_move_ = find_move(solution_[answer().size()]);
         hint_ = Hint::Move;
         return;
     }
@@ -375,43 +372,27 @@ void ChallengePlayer::continue_search() {
 
 // --- Demonstrating a solution ---
 
-void ChallengePlayer::demonstrate_step() {
-    const lesson::Challenge& challenge = attempt().challenge();
+void ChallengePlayer::demonstrate_step(const practice::Answer& model) {
+    const bool is_stuck =
+        turns_.back().dead_end || hint_ == Hint::NoWay || (hint_ == Hint::Searching && is_search_slow());
     if (prediction_) {
         deliver(*std::exchange(prediction_, std::nullopt), std::nullopt);
         update();
     } else if (is_reading_code()) {
-        give(practice::write_line(challenge.wrong_line));
+        give(model.front()); // the faulty line
     } else if (attempt().is_solved()) {
-        give(guilty_suspect(attempt()));
-    } else if (turns_.back().dead_end || hint_ == Hint::NoWay || (hint_ == Hint::Searching && is_search_slow())) {
-        return_to_solution();
+        give(model.back()); // the hidden mistake
+    } else if (follows(model)) {
+        give(model[answer().size()]);
+    } else if (is_stuck) {
+        while (turns_.size() > 1 && !follows(model))
+            turns_.pop_back();
+        update();
     } else {
         if (hint_ != Hint::Searching) find_next_move();
         plays_found_move_ = true;
         if (hinted_move_) give(practice::write_move(*hinted_move_));
     }
-}
-
-// Takes back the moves that have left the known solution.
-void ChallengePlayer::return_to_solution() {
-    while (turns_.size() > 1) {
-        const practice::Answer moves = answer();
-        if (std::ranges::mismatch(moves, solution_).in1 == moves.end()) break;
-        turns_.pop_back();
-    }
-    update();
-}
-
-std::optional<practice::Answer> model_answer(const practice::Exercise& exercise) {
-    const auto& challenge = std::get<lesson::Challenge>(exercise.task.what);
-    const practice::Attempt start(challenge, exercise.setup);
-    const std::optional<practice::Solution> solution = practice::solve(start);
-    if (!solution) return std::nullopt;
-    practice::Answer answer = solution->moves;
-    if (!challenge.code.empty()) answer.insert(answer.begin(), practice::write_line(challenge.wrong_line));
-    if (!challenge.suspects.empty()) answer.push_back(guilty_suspect(start));
-    return answer;
 }
 
 // --- Captions ---

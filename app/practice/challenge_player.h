@@ -92,11 +92,10 @@ class ChallengePlayer {
     const std::optional<practice::PlayerMove>& hinted_move() const { return hinted_move_; }
     void ask_for_hint();
 
-    // Makes hints and demonstrations follow this answer, as long as the moves so far are its first ones.
-    void follow(practice::Answer solution) { solution_ = std::move(solution); }
-    // For a lecture: takes the next step towards a solution. That may ask for a prediction, play the move that waits
-    // for one, or take back moves that lead nowhere. After other moves than its own, it first has to search.
-    void demonstrate_step();
+    // For a lecture: takes the next step of `model`, which is a whole answer. That may ask for a prediction, or play
+    // the move that waits for one. After other moves it searches for another solution, and if that fails, takes them
+    // back.
+    void demonstrate_step(const practice::Answer& model);
 
     // Returns whether the explorer is looking for a hint or for the proof of a dead end.
     bool is_searching() const { return search_.has_value(); }
@@ -114,7 +113,7 @@ class ChallengePlayer {
     void ask_or_play(Prediction click);
     void deliver(const Prediction& click, std::optional<bool> predicted);
     void find_next_move();
-    void return_to_solution();
+    bool follows(const practice::Answer& solution) const;
     void explain_new_turns();
     void explain_last_click();
     void update();
@@ -138,9 +137,6 @@ class ChallengePlayer {
     std::optional<practice::PlayerMove> hinted_move_;
     practice::Answer solution_; // the explorer's latest solution, including the moves before the hint
 };
-
-// Returns a whole answer that finishes the challenge, or nullopt if the explorer finds none.
-std::optional<practice::Answer> model_answer(const practice::Exercise& exercise);
 
 // What the screen says most prominently: the task, a question, a hint, or what decided the last move.
 Caption caption_of(const ChallengePlayer::Reason& reason, std::string_view language);

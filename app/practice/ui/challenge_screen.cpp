@@ -114,11 +114,13 @@ void ChallengeScreen::enter() {
 
 void ChallengeScreen::tick(const Style& style, double seconds) {
     if (player_.is_searching()) player_.continue_search();
+    if (model_answer_ && model_answer_->is_searching()) model_answer_->continue_search();
     playback_.tick(player_, seconds, style.reduced_motion);
 }
 
 double ChallengeScreen::seconds_until_change() const {
-    return player_.is_searching() || playback_.is_moving() ? 0 : Screen::seconds_until_change();
+    const bool is_searching = player_.is_searching() || (model_answer_ && model_answer_->is_searching());
+    return is_searching || playback_.is_moving() ? 0 : Screen::seconds_until_change();
 }
 
 bool ChallengeScreen::handle(const Action& action, Actions& consequences) {
@@ -187,7 +189,8 @@ bool ChallengeScreen::show_next_step(Actions& /*consequences*/) {
         playback_ = {};
         return was_flying;
     }
-    player_.demonstrate_step();
+    if (model_answer_->get().empty()) return false;
+    player_.demonstrate_step(model_answer_->get());
     select_last_mover();
     return true;
 }
@@ -206,7 +209,6 @@ bool ChallengeScreen::show_previous_step(Actions& /*consequences*/) {
 
 void ChallengeScreen::begin_at(const LectureStep& step) {
     player_ = ChallengePlayer(exercise(), step, /*is_homework=*/false, workspace().languages);
-    player_.follow(model_answer_);
     if (std::ranges::count(step, kPredictingWord) > 0) player_.give(step.back());
     select_last_mover();
 }
@@ -232,8 +234,8 @@ LectureStep ChallengeScreen::current_step() const {
 
 float ChallengeScreen::fraction_shown() const {
     if (player_.is_finished()) return 1;
-    const std::size_t made = player_.answer().size();
-    return static_cast<float>(made) / static_cast<float>(std::max(made + 1, model_answer_.size()));
+    const std::size_t made = player_.attempt().move_count();
+    return static_cast<float>(made) / static_cast<float>(std::max(made + 1, player_.attempt().challenge().par));
 }
 
 // --- Drawing ---

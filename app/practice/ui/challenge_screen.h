@@ -2,6 +2,7 @@
 // moves.
 #pragma once
 
+#include "app/practice/model_answer.h"
 #include "app/practice/ui/challenge_view.h"
 #include "app/practice/ui/move_list.h"
 #include "app/practice/ui/task_screen.h"
@@ -12,11 +13,11 @@ class ChallengeScreen final : public TaskScreen {
   public:
     ChallengeScreen(const Workspace& workspace, const std::shared_ptr<AssignmentWork>& work, std::size_t task)
         : TaskScreen(workspace, work, task), player_(work->resume_challenge(task)) {}
-    // For a lecture, which demonstrates this answer.
-    ChallengeScreen(const Workspace& workspace, std::size_t shipped_task, practice::Answer model_answer)
+    // For a lecture, which ignores the stored work.
+    ChallengeScreen(const Workspace& workspace, std::size_t shipped_task)
         : TaskScreen(workspace, practice_state(workspace).challenges, shipped_task),
           player_(exercise(), {}, /*is_homework=*/false, workspace.languages),
-          model_answer_(std::move(model_answer)) {}
+          model_answer_(player_.attempt()) {}
 
     sim::NodeNames node_names() const override { return exercise().setup.config.names; }
     std::string spoken_text() const override;
@@ -27,7 +28,7 @@ class ChallengeScreen final : public TaskScreen {
     bool show_next_step(Actions& consequences) override;
     bool show_previous_step(Actions& consequences) override;
     void begin_at(const LectureStep& step) override;
-    void begin_at_end() override { begin_at(model_answer_); }
+    void begin_at_end() override { begin_at(model_answer_->get()); }
     LectureStep current_step() const override;
     float fraction_shown() const override;
 
@@ -50,7 +51,7 @@ class ChallengeScreen final : public TaskScreen {
     void draw_buttons(const PageContext& context, const ChallengeView& view) const;
 
     ChallengePlayer player_;
-    practice::Answer model_answer_; // only in a lecture
+    std::optional<ModelAnswer> model_answer_; // only in a lecture
     ChallengePlayback playback_;
     MoveListState move_list_;
     render::LayoutCache node_positions_;

@@ -64,9 +64,7 @@ class ChallengeItemKind final : public ItemKind {
             return std::make_shared<LectureQuestionScreen>(
                 workspace(), item, exercise, practice::quizzes_of(shipped_challenges(workspace()), exercise, ""));
         }
-        std::optional<practice::Answer> answer = model_answer(exercise);
-        if (!answer) return file::Problem{item.id, "has no solution, expected a goal that the allowed moves reach"};
-        return std::make_shared<ChallengeScreen>(workspace(), index_of(item), std::move(*answer));
+        return std::make_shared<ChallengeScreen>(workspace(), index_of(item));
     }
 
     std::string rating_text(const CourseItem& item) const override {
