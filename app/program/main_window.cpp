@@ -2,6 +2,8 @@
 
 #include <imgui_internal.h>
 
+#include <algorithm>
+
 #include "app/play/ui/responsive_layout.h"
 #include "app/play/ui/shared/shortcuts.h"
 #include "app/play/ui/status_bars.h"
@@ -12,6 +14,14 @@ namespace {
 
 void close_all_popups() {
     if (!ImGui::GetCurrentContext()->OpenPopupStack.empty()) ImGui::ClosePopupToLevel(0, true);
+}
+
+// Returns whether the mouse has neither moved nor clicked since the last key.
+bool is_mouse_parked() {
+    const ImGuiContext& imgui = *ImGui::GetCurrentContext();
+    const double moved_at = imgui.Time - static_cast<double>(imgui.MouseStationaryTimer);
+    const double used_at = std::max(moved_at, std::ranges::max(imgui.IO.MouseReleasedTime));
+    return used_at < imgui.LastKeyboardKeyPressTime && !ImGui::IsAnyMouseDown();
 }
 
 } // namespace
@@ -56,6 +66,13 @@ void MainWindow::draw(const Style& style, const FrameContext& frame, Screen& scr
     last_visit_ = window.visit;
     if (is_new_screen && last_dialog_ != Dialog::None) close_all_popups();
 
+    // Tooltips must not appear on whatever the clicker brings under the pointer.
+    const ImVec2 mouse = ImGui::GetIO().MousePos;
+    if (state.is_in_lecture && is_mouse_parked()) {
+        ImGui::GetIO().MousePos = {-FLT_MAX, -FLT_MAX};
+        ImGui::SetMouseCursor(ImGuiMouseCursor_None);
+    }
+
     ImGui::SetNextWindowPos({0, 0});
     ImGui::SetNextWindowSize(size);
     ImGui::Begin("###raftarium", nullptr, kFlags | ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoBringToFrontOnFocus);
@@ -84,6 +101,7 @@ void MainWindow::draw(const Style& style, const FrameContext& frame, Screen& scr
         notice_card(style, frame.notices, *notice, {left + width / 2, top}, actions);
     }
     if (window.settings.pointer_halo) pointer_halo(style);
+    ImGui::GetIO().MousePos = mouse;
 }
 
 } // namespace app

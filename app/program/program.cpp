@@ -208,7 +208,7 @@ void Program::frame(double seconds) {
     if (view_state_.is_blank) {
         ImGui::GetForegroundDrawList()->AddRectFilled({0, 0}, ImGui::GetIO().DisplaySize, IM_COL32_BLACK);
         ImGui::SetMouseCursor(ImGuiMouseCursor_None);
-        view_state_.is_blank = !ends_blank_screen();
+        view_state_.is_blank = !ends_blank_screen() && !accessibility_.has_requests();
         return;
     }
     if (film_) continue_recording();

@@ -407,6 +407,7 @@ void reset_for_new_screen(ViewState& view_state) {
     view_state.dialog = Dialog::None;
     view_state.desktop_dialog = Dialog::None;
     view_state.drawing = false;
+    view_state.is_blank = false;
     view_state.seeking_for = 0;
     view_state.message_filter.nodes = {};
 }

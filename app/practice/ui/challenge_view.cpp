@@ -115,15 +115,19 @@ std::optional<render::Target> ChallengeView::draw_picture(const Parts& parts) co
     if (is_compact_) goal_strip(context_, playback_.landed_attempt(player_));
     const ImVec2 space = ImGui::GetContentRegionAvail();
     const bool is_narrow = space.x < style_.em * 40;
-    const float caption_height = std::round(std::min(style_.em * (is_narrow ? 8.2F : 8.6F), space.y * 0.48F));
-    const float last_moves_height = is_compact_ ? 0 : ImGui::GetTextLineHeightWithSpacing();
+    // On a projector, the caption gets the space of the last moves.
+    const bool has_last_moves = !is_compact_ && !style_.presenting;
+    float caption_em = is_narrow ? 8.2F : 8.6F;
+    if (style_.presenting) caption_em = is_narrow ? 11.2F : 9.6F;
+    const float caption_height = std::round(std::min(style_.em * caption_em, space.y * 0.48F));
+    const float last_moves_height = has_last_moves ? ImGui::GetTextLineHeightWithSpacing() : 0;
     const float cluster_height = space.y - caption_height - last_moves_height - ImGui::GetStyle().ItemSpacing.y;
 
     const std::optional<render::Target> clicked =
         scene_item(style_, cluster_scene(parts, {0, 0, space.x, cluster_height}));
     if (collects_accessibility()) describe_picture(spoken_cluster(playback_.session().world(), style_.catalog));
     draw_caption(parts.caption, caption_height);
-    if (!is_compact_) draw_last_moves();
+    if (has_last_moves) draw_last_moves();
     return clicked;
 }
 

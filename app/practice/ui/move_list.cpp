@@ -54,7 +54,7 @@ class MoveList {
             node_button(other, nodes[other].message_count());
             ImGui::SameLine();
             // The timer's button follows that of the last node.
-            const float min_timer_width = 7 * style_.em;
+            const float min_timer_width = 6 * style_.em;
             const float next_width = other + 1U < nodes.size() ? height_ : min_timer_width;
             if (ImGui::GetContentRegionAvail().x < next_width) ImGui::NewLine();
         }

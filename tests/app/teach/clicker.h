@@ -22,13 +22,28 @@ inline std::string projected(Interface& ui) {
     return ui.program().is_on_page() ? text : text + std::to_string(file::fingerprint(ui.world()));
 }
 
-// Presses the key, and once more if that is needed to finish the animation of a lesson's step.
-inline void click_remote(Interface& ui, ImGuiKey key) {
+inline void press_and_release(Interface& ui, ImGuiKey key) {
     ui.queue(key);
     while (ui.program().has_pending_input())
         ui.run_frames(1);
+}
+
+// Skips the animation of a lesson's step with a press. If it would end before that press, this waits instead.
+inline void finish_animation(Interface& ui) {
     const app::LessonPlayer* lesson = ui.program().is_on_page() ? nullptr : ui.program().lesson();
-    if (lesson != nullptr && lesson->phase() == app::LessonPlayer::Phase::Playing) click_remote(ui, ImGuiKey_PageDown);
+    while (lesson != nullptr && lesson->phase() == app::LessonPlayer::Phase::Playing) {
+        const auto remaining = static_cast<double>(lesson->compiled_step().end - ui.session().now());
+        if (remaining / ui.session().speed() > 0.1 * sim::kSecond) {
+            press_and_release(ui, ImGuiKey_PageDown);
+        } else {
+            ui.run_frames(static_cast<int>(60 * (0.1 + app::kLatePressSeconds)) + 1);
+        }
+    }
+}
+
+inline void click_remote(Interface& ui, ImGuiKey key) {
+    press_and_release(ui, key);
+    finish_animation(ui);
 }
 
 // Presses the key until the lecture no longer moves. Returns each screen, including the first.

@@ -16,6 +16,7 @@ void start_lecture_of(Interface& ui, const std::vector<std::string>& keys) {
         plan.items.push_back({key});
     ui.apply(app::OpenPlan{{}, plan});
     ui.press("Enter");
+    finish_animation(ui);
 }
 
 const app::ChallengePlayer& presented_challenge(Interface& ui) {
@@ -153,6 +154,51 @@ TEST(Lecture, shows_what_follows_from_a_crash_at_the_end_of_a_run) {
     ui.apply(app::ApplyInputs{sim::Kill{leader}});
     click_through(ui, ImGuiKey_PageDown);
     EXPECT_NE(sim::leader_even_if_paused(ui.world()).value_or(leader), leader);
+}
+
+TEST(Lecture, a_resting_mouse_points_at_nothing_after_the_clicker_is_used) {
+    Interface ui(lecture_hall("topic=lecture-45"));
+    ui.click("item3");
+    const render::Point node = ui.on_stage(render::NodeTarget{0});
+    ui.move_to(node);
+    ui.run_frames();
+    ASSERT_TRUE(ui.view_state().hovered);
+    ui.press("PgDn");
+    EXPECT_FALSE(ui.view_state().hovered);
+    ui.click_at(node);
+    EXPECT_TRUE(ui.view_state().selected);
+}
+
+TEST(Lecture, narration_keeps_its_size_through_questions_and_answers) {
+    Interface ui(lecture_hall("topic=lecture-45"));
+    ui.click("item4");
+    const app::Program& program = ui.program();
+    const app::LessonLibrary lessons(assets(), {});
+    const app::WindowContext window{.settings = program.settings(), .course = program.course(), .lessons = lessons};
+    const app::Style style{.theme = program.theme(),
+                           .languages = languages(),
+                           .language = "en",
+                           .catalog = program.catalog(),
+                           .fonts = ui.fonts(),
+                           .em = 17,
+                           .presenting = true};
+    std::set<float> sizes;
+    for (; item_index(ui) == 3; click_remote(ui, ImGuiKey_PageDown)) {
+        const app::RunContext context = dynamic_cast<const app::RunScreen&>(program.screen()).context(window);
+        ui.in_frame([&] { sizes.insert(app::LessonCard().plan(style, context, {1024, 768}).text_size); });
+    }
+    EXPECT_THAT(sizes, testing::ElementsAre(testing::Gt(app::kNormal)));
+}
+
+// Only the ring has two nodes side by side. The table has one in each row.
+TEST(Lecture, a_challenge_about_logs_keeps_its_ring_on_a_small_projector) {
+    Interface ui(lecture_hall("topic=lecture-45"));
+    ui.click("item5");
+    const render::Rect scene = ui.rect_of("scene").value();
+    ui.click_at({scene.x + 0.63F * scene.width, scene.y + 0.1F * scene.height});
+    EXPECT_TRUE(ui.exists("timeout B"));
+    ui.click_at({scene.x + 0.36F * scene.width, scene.y + 0.1F * scene.height});
+    EXPECT_TRUE(ui.exists("timeout A"));
 }
 
 TEST(BlankScreen, stops_the_run_until_the_next_key_and_swallows_that_key) {

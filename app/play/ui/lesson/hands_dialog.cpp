@@ -20,9 +20,10 @@ namespace app {
 namespace {
 
 // In em.
-constexpr float kMinChoiceWidth = 17;
+constexpr float kMinChoiceWidth = 18;
 constexpr float kCountFieldWidth = 3.5F;
 constexpr float kGap = 0.6F;
+constexpr float kColumnGap = 1.8F;
 
 constexpr float kMaxChoicesHeightFraction = 0.5F; // of the window; further choices scroll
 constexpr int kMaxHands = 9999;
@@ -110,7 +111,8 @@ HandsDialog::Plan HandsDialog::plan(const Style& style, const RunContext& contex
     for (const std::string& choice : body.choices) {
         const TextStyle text_style(style, result.text_size, render::Weight::SemiBold);
         result.label_height =
-            std::max(result.label_height, wrapped_height(choice, result.column_width - gap) + gap / 2);
+            std::max(result.label_height,
+                     wrapped_height(choice, result.column_width - std::round(style.em * kColumnGap)) + gap / 2);
     }
     result.row_height = result.label_height + ImGui::GetFrameHeightWithSpacing() * (has_second_round_ ? 2.0F : 1.0F);
     const std::size_t rows = (body.choices.size() + result.columns - 1) / result.columns;
@@ -122,7 +124,7 @@ HandsDialog::Plan HandsDialog::plan(const Style& style, const RunContext& contex
 
 void HandsDialog::draw_choices(const Style& style, const Plan& plan) {
     const ImVec2 corner = ImGui::GetCursorScreenPos();
-    const float width = plan.column_width - std::round(style.em * kGap);
+    const float width = plan.column_width - std::round(style.em * kColumnGap);
     for (std::size_t choice = 0; choice < plan.choices.size(); ++choice) {
         const std::size_t row = choice / plan.columns;
         const float x = corner.x + static_cast<float>(choice % plan.columns) * plan.column_width;

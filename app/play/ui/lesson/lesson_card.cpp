@@ -27,10 +27,12 @@ using render::kSmallText;
 
 // In em.
 constexpr float kMaxCardWidth = 62;
+constexpr float kMaxCardWidthOnProjector = 80; // fewer lines allow larger text
 constexpr float kCardPaddingX = 1.3F;
 constexpr float kCardPaddingY = 0.75F;
 constexpr float kMarginTop = 0.35F; // space between the stage and the card
 constexpr float kMarginBottom = 0.85F;
+constexpr float kMinChapterWidth = 10;
 constexpr float kRowGap = 0.7F;
 constexpr float kParagraphGap = 0.15F;
 constexpr float kSecondaryTextScale = 0.84F; // text in the second language, relative to the first
@@ -62,7 +64,8 @@ float min_text_size(const Style& style) {
 }
 
 float card_width(const Style& style, float window_width) {
-    return std::round(std::min(window_width - style.em * 1.6F, style.em * kMaxCardWidth));
+    const float max_width = style.presenting ? kMaxCardWidthOnProjector : kMaxCardWidth;
+    return std::round(std::min(window_width - style.em * 1.6F, style.em * max_width));
 }
 
 // On a touch screen, enlarges a question so that its text is not smaller than that of its choices.
@@ -126,7 +129,8 @@ ChoiceLayout layout_choices(const Style& style, const CardBody& body, float size
 }
 
 // Computes the positions of all parts from top to bottom. Without `text_height`, the card has only the row of buttons.
-LessonCardPlan layout_card(const Style& style, float window_width, std::optional<float> text_height) {
+LessonCardPlan layout_card(const Style& style, const RunContext& context, float window_width,
+                           std::optional<float> text_height) {
     const float em = style.em;
     const float width = card_width(style, window_width);
     LessonCardPlan plan{.card = {std::round((window_width - width) / 2), std::round(em * kMarginTop), width, 0}};
@@ -134,10 +138,13 @@ LessonCardPlan layout_card(const Style& style, float window_width, std::optional
     const float inner = width - 2 * std::round(em * kCardPaddingX);
     plan.buttons = plan_lesson_buttons(style, inner);
     float y = plan.card.y + std::round(em * kCardPaddingY);
-    if (text_height) {
+    if (text_height && !context.window.is_in_lecture) {
         const TextStyle text_style(style, kSmall);
         plan.chapter = {left, y, inner, ImGui::GetTextLineHeight()};
-        plan.text = {left, plan.chapter.bottom() + std::round(em * kRowGap / 2), inner, *text_height};
+        y = plan.chapter.bottom() + std::round(em * kRowGap / 2);
+    }
+    if (text_height) {
+        plan.text = {left, y, inner, *text_height};
         y = plan.text.bottom() + std::round(em * kRowGap / 2);
     }
     plan.row = {left, y, inner, plan.buttons.height};
@@ -260,7 +267,7 @@ void chapter_row(const Style& style, const RunContext& context, float width) {
     const auto& chapters = lesson.lesson().lesson.chapters;
     const std::size_t chapter = lesson.compiled_step().chapter;
     std::string title = localized_text(chapters[chapter].title, language);
-    if (chapters.size() > 1) title = std::to_string(chapter + 1) + "   " + title;
+    if (chapters.size() > 1 && !context.window.is_in_lecture) title = std::to_string(chapter + 1) + "   " + title;
     const std::string counter =
         context.window.is_in_lecture ? "" : "  ·  " + step_number_text(style, lesson, lesson.step());
 
@@ -405,7 +412,7 @@ void LessonCard::measure(const Style& style, const RunContext& context, const Ca
                             measurement_.space == space && measurement_.languages == languages;
     if (up_to_date) return;
     measurement_ = {.em = style.em, .presenting = style.presenting, .space = space, .languages = languages};
-    const LessonCardPlan empty = layout_card(style, space.width, 0);
+    const LessonCardPlan empty = layout_card(style, context, space.width, 0);
     const auto max_body_height = [&](float fraction) {
         // On a phone, enlarged text needs a larger card.
         if (style.touch_size > 0) {
@@ -427,7 +434,9 @@ void LessonCard::measure(const Style& style, const RunContext& context, const Ca
                 std::max(measurement_.body_height, body_height(style, body, size.em, empty.text.width));
         }
         const bool yields_to_logs = has_log_table && size.em > kNormalText;
-        const float fraction = yields_to_logs ? kMaxHeightFractionBelowTable : size.max_height_fraction;
+        float fraction = yields_to_logs ? kMaxHeightFractionBelowTable : size.max_height_fraction;
+        // On a projector, one long step must not make the text of all steps small.
+        if (style.presenting && size.em <= kLargeText) fraction = kMaxCardHeightFraction;
         if (measurement_.body_height <= max_body_height(fraction)) return;
     }
     measurement_.body_height =
@@ -447,13 +456,13 @@ float LessonCard::fitting_text_size(const Style& style, const CardBody& body, fl
 }
 
 LessonCardPlan LessonCard::plan(const Style& style, const RunContext& context, const CardSpace& space) {
-    if (context.lesson->taken_over()) return layout_card(style, space.width, std::nullopt);
+    if (context.lesson->taken_over()) return layout_card(style, context, space.width, std::nullopt);
     measure(style, context, space);
     const SymbolScope symbols = card_symbols(style, context);
-    const float available_height = space.height - layout_card(style, space.width, 0).height;
+    const float available_height = space.height - layout_card(style, context, space.width, 0).height;
     const float text_height =
         space.column ? std::max(measurement_.body_height, available_height) : measurement_.body_height;
-    LessonCardPlan plan = layout_card(style, space.width, text_height);
+    LessonCardPlan plan = layout_card(style, context, space.width, text_height);
     const CardBody body = body_of(*context.lesson, style.catalog, context.card_languages);
     const float reserved_height = reading_button_height(style, *context.lesson);
     plan.text_size = text_size_of(style, body, fitting_text_size(style, body, plan.text.width, reserved_height));
@@ -477,12 +486,19 @@ void lesson_card(const Style& style, const RunContext& context, const LessonCard
         exploring_row(style, plan.buttons, row, focus, actions);
         return;
     }
-    // A lecture has one indicator for all its items, in the top bar.
+    // A lecture shows its progress in the top bar. The chapter then takes the place of the dots, and leaves its row to
+    // the text.
     const bool shows_progress = !context.window.is_in_lecture;
-    if (shows_progress) lesson_progress_bar(style, lesson, card, rounding);
-    const float link_width = reading_link(style, on_screen(plan.chapter), actions);
-    ImGui::SetCursorPos({plan.chapter.x, plan.chapter.y});
-    chapter_row(style, context, plan.chapter.width - link_width);
+    const float dots_width = width_for_dots(style, context, plan.buttons, row.width);
+    if (shows_progress) {
+        lesson_progress_bar(style, lesson, card, rounding);
+        const float link_width = reading_link(style, on_screen(plan.chapter), actions);
+        ImGui::SetCursorPos({plan.chapter.x, plan.chapter.y});
+        chapter_row(style, context, plan.chapter.width - link_width);
+    } else if (dots_width >= kMinChapterWidth * style.em) {
+        ImGui::SetCursorPos({plan.row.x, std::round(plan.row.center().y - ImGui::GetTextLineHeight() / 2)});
+        chapter_row(style, context, dots_width);
+    }
     ImGui::SetCursorPos({plan.text.x, plan.text.y});
     if (ImGui::BeginChild("###lesson_text", {plan.text.width, plan.text.height}, ImGuiChildFlags_NavFlattened)) {
         const SymbolScope symbols = card_symbols(style, context);
@@ -492,8 +508,7 @@ void lesson_card(const Style& style, const RunContext& context, const LessonCard
     }
     ImGui::EndChild();
     ImGui::SetCursorPos({plan.row.x, plan.row.y});
-    if (shows_progress)
-        step_dots(style, context, {width_for_dots(style, context, plan.buttons, row.width), row.height}, actions);
+    if (shows_progress) step_dots(style, context, {dots_width, row.height}, actions);
     lesson_buttons(style, context, plan.buttons, row, focus, actions);
 }
 

@@ -59,11 +59,14 @@ CaptionLayout layout_caption(const Style& style, const Caption& caption, const C
     float free_height = plan.size.y - 2 * layout.padding + layout.gap;
     if (has_buttons) free_height -= ImGui::GetFrameHeight() + layout.gap;
     const float note_height = height_of(caption.warning.empty() ? caption.note : caption.warning, layout.note_size);
-    layout.has_note = !plan.is_subtitle || height_of(caption.text, kNormal) + note_height <= free_height;
+    // On a projector the text keeps its size from step to step. So a short one is not enlarged, and the long one of a
+    // challenge loses its note before it shrinks.
+    const float largest = plan.is_compact || style.presenting ? kTitle : render::kHugeText;
+    const bool may_drop_note = plan.is_subtitle || (style.presenting && caption.warning.empty() && !has_buttons);
+    const float wanted_size = plan.is_subtitle ? kNormal : largest;
+    layout.has_note = !may_drop_note || height_of(caption.text, wanted_size) + note_height <= free_height;
     if (layout.has_note) free_height -= note_height;
 
-    // On a projector, short captions are not enlarged, so that the text keeps its size from step to step.
-    const float largest = plan.is_compact || style.presenting ? kTitle : render::kHugeText;
     const float smallest = plan.is_subtitle ? layout.note_size : kNormal;
     for (const float size : {largest, kTitle, (kNormal + kTitle) / 2, kNormal, smallest}) {
         layout.text_size = size;

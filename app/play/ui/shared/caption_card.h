@@ -16,8 +16,8 @@ struct CaptionCardPlan {
     bool is_subtitle = false;
 };
 
-// Draws at ImGui's cursor. The text is as large as fits. `draw_buttons` adds a row of buttons below it.
-// Returns whether "Why?" was pressed.
+// Draws at ImGui's cursor. The text is as large as fits, except on a projector. `draw_buttons` adds a row of buttons
+// below it. Returns whether "Why?" was pressed.
 bool caption_card(const Style& style, const Caption& caption, const CaptionCardPlan& plan,
                   const std::function<void()>& draw_buttons = {});
 
