@@ -294,13 +294,13 @@ picture_two_leaders() {
 
 picture_lecture_plan() {
     open_window '' '#topic=lecture-45'
-    save 0 0 "$width" 380
+    save 0 0 "$width" 470
 }
 
 picture_show_of_hands() {
-    open_window '' walkthrough --beat 68
-    press p shift+h
-    xdotool key --delay 300 1 4 Tab 2 2
+    open_window '' '#topic=lecture-45&item=1&step=68.question'
+    press shift+h
+    xdotool key --delay 300 1 4 Tab Tab Tab Tab 2 2
     click_and_leave 900 695 # leaves the field, whose cursor blinks
     save
 }
