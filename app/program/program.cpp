@@ -166,7 +166,7 @@ WindowContext Program::window_context(double seconds) const {
             .visit = visit(),
             .dialog = view_state_.dialog,
             .seconds = seconds,
-            .is_in_lecture = screen().lecture() != nullptr,
+            .is_lecture_item = screen().lecture() != nullptr,
             .can_share = share_ != nullptr,
             .has_full_screen = has_full_screen_,
             .is_in_browser = downloads_files_};
@@ -246,7 +246,7 @@ void Program::draw_window(double seconds, Actions& actions) {
     const FrameContext context{.menus = {window, workspace_, command_state()},
                                .dialogs = dialog_context(window),
                                .notices = {view_state_, run ? &*run : nullptr}};
-    const std::string_view run_request = run && last_page_.screen ? last_page_.screen->run_request() : "";
+    const std::string_view run_request = run && last_list_.screen ? last_list_.screen->run_request() : "";
     window_.draw(style(), context, top, plan_top_bar(style(), top, can_go_back(), is_embedded_, run_request), actions);
     accessibility_.end_frame(visit());
     // The buttons of a lesson change with its steps. If the focused one has gone, the lesson's card gets the focus.

@@ -125,7 +125,7 @@ class Program {
     std::shared_ptr<Screen> screen_of_place(const std::string& id);
     void open_page(const std::string& parameter);
     const CourseItem* next_item() const;
-    void follow_stack();
+    void update_lecture();
 
     // --- Opening (program_files.cpp) ---
 
@@ -209,7 +209,7 @@ class Program {
     };
     std::vector<Visit> stack_; // the last one is shown; a place may be in it several times
     int visit_count_ = 0;
-    Visit last_page_; // the topmost screen that has no title, such as a place; its screen may be null
+    Visit last_list_; // the topmost screen that has no title, such as a place; its screen may be null
     std::shared_ptr<Screen> lecture_screen_; // the topmost screen of a lecture above that page
     bool was_presenting_before_lecture_ = false;
     std::map<std::string, std::shared_ptr<Screen>> places_; // those that were opened, by id

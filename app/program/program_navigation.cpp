@@ -20,19 +20,19 @@ void Program::change_stack(std::size_t count, std::shared_ptr<Screen> added) {
     if (auto run = std::dynamic_pointer_cast<RunScreen>(stack_.back().screen)) play_.run = std::move(run);
     if (is_on_page()) view_state_.keyboard_focus = false;
     stack_.back().screen->enter();
-    follow_stack();
+    update_lecture();
     if (problem) show_error(view_state_, "error.recording", problem->message);
 }
 
 // A lecture lasts until a page covers it or it leaves the stack. It has presentation size, which is not saved.
-void Program::follow_stack() {
+void Program::update_lecture() {
     const std::shared_ptr<Screen> earlier_lecture = std::exchange(lecture_screen_, nullptr);
-    last_page_ = {};
+    last_list_ = {};
     for (const Visit& entry : stack_) {
         if (entry.screen->lecture() != nullptr) {
             lecture_screen_ = entry.screen;
         } else if (entry.screen->title().empty()) {
-            last_page_ = entry;
+            last_list_ = entry;
             lecture_screen_ = nullptr;
         }
     }
@@ -127,7 +127,7 @@ void Program::handle(const NavigationAction& action) {
                        apply(returns ? Action(GoBack{}) : ShowPlace{screen().place()});
                    },
                    [&](HandOverRun) {
-                       if (return_to(last_page_.number)) apply(RunHandedOver{});
+                       if (return_to(last_list_.number)) apply(RunHandedOver{});
                    },
                },
                action);

@@ -227,7 +227,7 @@ void lecture_track(const Style& style, const Screen& screen) {
     };
     for (std::size_t item = 0; item < count; ++item)
         fill(item, 1, item < index ? style.theme.muted_text : style.theme.ring_track);
-    if (index < count) fill(index, screen.fraction_shown(), style.theme.muted_text);
+    if (index < count) fill(index, screen.fraction_done(), style.theme.muted_text);
 }
 
 // The arrows beside the track do what the keys of a clicker do.

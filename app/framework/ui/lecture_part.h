@@ -11,7 +11,7 @@ namespace app {
 using LectureStep = std::vector<std::string>;
 
 // Returns the first word as a number, or 0 if it is not one.
-std::uint64_t number_of(const LectureStep& step);
+std::uint64_t step_number(const LectureStep& step);
 
 class LecturePart {
   public:

@@ -100,7 +100,7 @@ class Screen {
     virtual void begin_at_end() {}
     virtual LectureStep current_step() const { return {}; }
     // From 0 to 1.
-    virtual float fraction_shown() const { return 1; }
+    virtual float fraction_done() const { return 1; }
 
   protected:
     const Workspace& workspace() const { return workspace_; }

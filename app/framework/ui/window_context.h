@@ -19,7 +19,7 @@ struct WindowContext {
     int visit = 0;                         // the number of the screen's entry in the stack
     Dialog dialog = Dialog::None;          // is open in front of the screen
     double seconds = 0;                    // since the last frame
-    bool is_in_lecture = false;            // see Screen::lecture
+    bool is_lecture_item = false;          // see Screen::lecture
 
     // What the platform can do.
     bool can_share = false; // it can pack a file into a link

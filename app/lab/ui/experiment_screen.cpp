@@ -208,8 +208,8 @@ bool ExperimentScreen::show_previous_step(Actions& /*consequences*/) {
 }
 
 void ExperimentScreen::begin_at(const LectureStep& step) {
-    if (number_of(step) == 0) return;
-    skip_to(number_of(step) == static_cast<std::uint64_t>(Part::Conclusion) ? Part::Conclusion : Part::Trial);
+    if (step_number(step) == 0) return;
+    skip_to(step_number(step) == static_cast<std::uint64_t>(Part::Conclusion) ? Part::Conclusion : Part::Trial);
 }
 
 // Reveals the answer to the prediction, and shows a later part.

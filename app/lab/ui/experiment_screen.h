@@ -31,7 +31,7 @@ class ExperimentScreen final : public Screen {
     void begin_at(const LectureStep& step) override;
     void begin_at_end() override { skip_to(Part::Conclusion); }
     LectureStep current_step() const override { return {std::to_string(static_cast<int>(part_))}; }
-    float fraction_shown() const override { return static_cast<float>(part_) / static_cast<float>(Part::Conclusion); }
+    float fraction_done() const override { return static_cast<float>(part_) / static_cast<float>(Part::Conclusion); }
 
     const Laboratory& laboratory() const { return lab_; }
     const LabPlot& plot() const { return plot_.value(); } // as last drawn

@@ -144,7 +144,7 @@ enum CommandTrait : unsigned {
     ChangesCluster = 8,      // needs the simulator, so it is unavailable in an imported trace
     WorksOnPages = 16,       // on screens that show no run; WorksInHelp implies this
     WorksOnPictures = 32,    // on pages that have a picture of their own
-    WorksInShowOfHands = 64, // it is on a clicker
+    WorksInShowOfHands = 64, // while a show of hands is open
 };
 
 struct CommandInfo {

@@ -88,12 +88,12 @@ bool RunScreen::show_previous_step(Actions& consequences) {
 
 void RunScreen::begin_at(const LectureStep& step) {
     if (lesson() == nullptr) {
-        paused_at_ = static_cast<sim::Time>(std::min(number_of(step), static_cast<std::uint64_t>(end_in_lecture())));
+        paused_at_ = static_cast<sim::Time>(std::min(step_number(step), static_cast<std::uint64_t>(end_in_lecture())));
         handle(SessionAction(GoTo{paused_at_}));
-    } else if (number_of(step) == 0) {
+    } else if (step_number(step) == 0) {
         handle(LessonAction(GoToStep{0}));
     } else {
-        document_.skip_to_step(static_cast<std::size_t>(number_of(step) - 1), step.back() == kAskingWord);
+        document_.skip_to_step(static_cast<std::size_t>(step_number(step) - 1), step.back() == kAskingWord);
     }
 }
 
@@ -112,7 +112,7 @@ LectureStep RunScreen::current_step() const {
     return step;
 }
 
-float RunScreen::fraction_shown() const {
+float RunScreen::fraction_done() const {
     if (lesson() != nullptr)
         return static_cast<float>(lesson()->step() + 1) / static_cast<float>(lesson()->lesson().steps.size());
     return std::min(1.0F, static_cast<float>(document_.session().now()) / static_cast<float>(end_in_lecture() + 1));

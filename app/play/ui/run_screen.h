@@ -44,7 +44,7 @@ class RunScreen final : public Screen {
     void begin_at(const LectureStep& step) override;
     void begin_at_end() override;
     LectureStep current_step() const override;
-    float fraction_shown() const override;
+    float fraction_done() const override;
 
     RunContext context(const WindowContext& window) const;
     Document& document() { return document_; }

@@ -232,7 +232,7 @@ LectureStep ChallengeScreen::current_step() const {
     return step;
 }
 
-float ChallengeScreen::fraction_shown() const {
+float ChallengeScreen::fraction_done() const {
     if (player_.is_finished()) return 1;
     const std::size_t made = player_.attempt().move_count();
     return static_cast<float>(made) / static_cast<float>(std::max(made + 1, player_.attempt().challenge().par));

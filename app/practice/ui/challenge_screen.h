@@ -30,7 +30,7 @@ class ChallengeScreen final : public TaskScreen {
     void begin_at(const LectureStep& step) override;
     void begin_at_end() override { begin_at(model_answer_->get()); }
     LectureStep current_step() const override;
-    float fraction_shown() const override;
+    float fraction_done() const override;
 
     const ChallengePlayer& player() const { return player_; }
     const ChallengePlayback& playback() const { return playback_; }

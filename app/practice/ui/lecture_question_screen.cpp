@@ -33,7 +33,7 @@ bool LectureQuestionScreen::show_previous_step(Actions& /*consequences*/) {
 }
 
 void LectureQuestionScreen::begin_at(const LectureStep& step) {
-    show(static_cast<std::size_t>(std::min<std::uint64_t>(number_of(step), last_step())));
+    show(static_cast<std::size_t>(std::min<std::uint64_t>(step_number(step), last_step())));
 }
 
 bool LectureQuestionScreen::handle(const Action& action, Actions& consequences) {

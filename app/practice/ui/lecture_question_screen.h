@@ -21,7 +21,7 @@ class LectureQuestionScreen final : public PageScreen {
     void begin_at(const LectureStep& step) override;
     void begin_at_end() override { show(last_step()); }
     LectureStep current_step() const override { return {std::to_string(step())}; }
-    float fraction_shown() const override { return static_cast<float>(step()) / static_cast<float>(last_step()); }
+    float fraction_done() const override { return static_cast<float>(step()) / static_cast<float>(last_step()); }
 
   private:
     void draw_page(const PageContext& context) override;

@@ -14,7 +14,7 @@ struct GoToItem : ScreenAction {
 };
 
 // A lecture keeps the plan with which it has begun, even if another window changes that.
-struct GivenPlan {
+struct RunningLecture {
     const Workspace& workspace;
     std::string id;
     LecturePlan plan;
@@ -32,9 +32,9 @@ ScreenOrProblem screen_of_item(const Workspace& workspace, const PlanItem& item)
 }
 
 // An item that cannot be opened gets a screen that says why, so that the lecture can go on.
-std::shared_ptr<Screen> screen_at(const GivenPlan& given, std::size_t index) {
-    const Workspace& workspace = given.workspace;
-    const std::span<const PlanItem> items = given.plan.items;
+std::shared_ptr<Screen> screen_at(const RunningLecture& lecture, std::size_t index) {
+    const Workspace& workspace = lecture.workspace;
+    const std::span<const PlanItem> items = lecture.plan.items;
     if (index == items.size()) return std::make_shared<PointsScreen>(workspace, "lecture.end", items);
     if (items[index].is_break()) return std::make_shared<PointsScreen>(workspace, "lecture.break", items.first(index));
     ScreenOrProblem screen = screen_of_item(workspace, items[index]);
@@ -43,38 +43,39 @@ std::shared_ptr<Screen> screen_at(const GivenPlan& given, std::size_t index) {
     return std::make_shared<PointsScreen>(workspace, "lecture.missing", std::span(&reason, 1));
 }
 
-// Going forward always opens an item fresh. Going back finds it as the class has left it.
+// Going forward always opens an item fresh. Going back finds it as the class has left it or, after a jump or a reload,
+// at its end.
 class ItemOfLecture final : public LecturePart {
   public:
     // `previous` is the screen of the item before, if the lecture comes from there.
-    static std::shared_ptr<Screen> open(const std::shared_ptr<const GivenPlan>& given, std::size_t index,
+    static std::shared_ptr<Screen> open(const std::shared_ptr<const RunningLecture>& lecture, std::size_t index,
                                         std::shared_ptr<Screen> previous = nullptr) {
-        std::shared_ptr<Screen> screen = screen_at(*given, index);
-        screen->join_lecture(std::make_unique<ItemOfLecture>(given, index, screen, std::move(previous)));
+        std::shared_ptr<Screen> screen = screen_at(*lecture, index);
+        screen->join_lecture(std::make_unique<ItemOfLecture>(lecture, index, screen, std::move(previous)));
         return screen;
     }
 
-    ItemOfLecture(std::shared_ptr<const GivenPlan> given, std::size_t index, const std::shared_ptr<Screen>& screen,
-                  std::shared_ptr<Screen> previous)
-        : given_(std::move(given)), index_(index), screen_(screen), previous_(std::move(previous)) {}
+    ItemOfLecture(std::shared_ptr<const RunningLecture> lecture, std::size_t index,
+                  const std::shared_ptr<Screen>& screen, std::shared_ptr<Screen> previous)
+        : lecture_(std::move(lecture)), index_(index), screen_(screen), previous_(std::move(previous)) {}
 
     std::size_t item_index() const override { return index_; }
-    std::size_t item_count() const override { return given_->plan.items.size(); }
+    std::size_t item_count() const override { return lecture_->plan.items.size(); }
 
     std::string address() const override {
-        return link_parameters({.page = "topic=" + given_->id,
-                                .language = given_->workspace.settings.language,
+        return link_parameters({.page = "topic=" + lecture_->id,
+                                .language = lecture_->workspace.settings.language,
                                 .screen_parameters = position_parameters(position())});
     }
 
     void store_position(bool is_running) override {
-        given_->workspace.shared.get<LastLecture>().store(position(), is_running);
+        lecture_->workspace.shared.get<LastLecture>().store(position(), is_running);
     }
 
     void menu_items(const Style& style, Actions& actions) const override {
         std::vector<MenuRow> rows;
         for (std::size_t index = 0; index <= item_count(); ++index) {
-            const std::string title = index < item_count() ? title_of(given_->plan.items[index], given_->workspace)
+            const std::string title = index < item_count() ? title_of(lecture_->plan.items[index], lecture_->workspace)
                                                            : std::string(style.text("lecture.end"));
             rows.push_back(
                 {ellipsize(title, ImGui::GetIO().DisplaySize.x - 6 * style.em) + "###item" + std::to_string(index + 1),
@@ -93,7 +94,7 @@ class ItemOfLecture final : public LecturePart {
         } else if (action.is<OpenNextItem>()) {
             consequences = to_next_item();
         } else if (const auto* target = action.get_if<GoToItem>()) {
-            consequences = {ReplaceScreen{open(given_, target->index)}, BeginItem{{}, LectureStep{}}};
+            consequences = {ReplaceScreen{open(lecture_, target->index)}, BeginItem{{}, LectureStep{}}};
         } else if (const auto* begin = action.get_if<BeginItem>()) {
             if (begin->step) {
                 screen->begin_at(*begin->step);
@@ -107,20 +108,20 @@ class ItemOfLecture final : public LecturePart {
     }
 
   private:
-    LecturePosition position() const { return {given_->id, index_, screen_.lock()->current_step()}; }
+    LecturePosition position() const { return {lecture_->id, index_, screen_.lock()->current_step()}; }
 
     Actions to_next_item() const {
         if (index_ == item_count()) return {};
-        return {ReplaceScreen{open(given_, index_ + 1, screen_.lock())}, BeginItem{{}, LectureStep{}}};
+        return {ReplaceScreen{open(lecture_, index_ + 1, screen_.lock())}, BeginItem{{}, LectureStep{}}};
     }
 
     Actions to_previous_item() const {
         if (index_ == 0) return {};
         if (previous_) return {ReplaceScreen{previous_}};
-        return {ReplaceScreen{open(given_, index_ - 1)}, BeginItem{{}, std::nullopt}};
+        return {ReplaceScreen{open(lecture_, index_ - 1)}, BeginItem{{}, std::nullopt}};
     }
 
-    std::shared_ptr<const GivenPlan> given_;
+    std::shared_ptr<const RunningLecture> lecture_;
     std::size_t index_;
     std::weak_ptr<Screen> screen_; // it owns this object
     std::shared_ptr<Screen> previous_;
@@ -130,8 +131,9 @@ class ItemOfLecture final : public LecturePart {
 
 Actions open_lecture(const Workspace& workspace, LecturePlan plan, const LecturePosition& position) {
     const std::size_t index = std::min(position.item, plan.items.size());
-    const auto given = std::make_shared<const GivenPlan>(GivenPlan{workspace, position.plan, std::move(plan)});
-    return {PushScreen{ItemOfLecture::open(given, index)}, BeginItem{{}, position.step}};
+    const auto lecture =
+        std::make_shared<const RunningLecture>(RunningLecture{workspace, position.plan, std::move(plan)});
+    return {PushScreen{ItemOfLecture::open(lecture, index)}, BeginItem{{}, position.step}};
 }
 
 } // namespace app

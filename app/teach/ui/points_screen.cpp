@@ -49,7 +49,7 @@ bool PointsScreen::show_previous_step(Actions& /*consequences*/) {
 }
 
 void PointsScreen::begin_at(const LectureStep& step) {
-    page_ = static_cast<std::size_t>(std::min<std::uint64_t>(number_of(step), last_page()));
+    page_ = static_cast<std::size_t>(std::min<std::uint64_t>(step_number(step), last_page()));
 }
 
 ScreenLayout PointsScreen::draw(const Style& style, const WindowContext& /*context*/, Actions& /*actions*/) {

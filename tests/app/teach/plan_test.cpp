@@ -10,13 +10,13 @@ namespace {
 using testing::ElementsAre;
 using testing::HasSubstr;
 
-const app::LecturePlan& shown_plan(Interface& ui) {
+const app::LecturePlan& open_plan(Interface& ui) {
     return dynamic_cast<const app::PlanScreen&>(ui.program().screen()).plan();
 }
 
 std::vector<std::string> planned_keys(Interface& ui) {
     std::vector<std::string> keys;
-    for (const app::PlanItem& item : shown_plan(ui).items)
+    for (const app::PlanItem& item : open_plan(ui).items)
         keys.push_back(item.key);
     return keys;
 }
@@ -31,7 +31,7 @@ TEST(LecturePlan, a_changed_copy_is_kept_beside_the_original) {
         address = ui.program().address();
     }
     Interface ui({.folder = folder.path(), .page = "topic=lecture-45"});
-    EXPECT_EQ(shown_plan(ui).items.size(), 5U);
+    EXPECT_EQ(open_plan(ui).items.size(), 5U);
     ui.apply(app::OpenLink{'#' + address});
     EXPECT_THAT(planned_keys(ui), ElementsAre("lesson=why-random-timeouts", "lesson=vote-refused",
                                               "challenge=elect-a-leader", "lesson=terms-are-a-clock"));

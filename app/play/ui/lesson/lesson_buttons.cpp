@@ -180,9 +180,9 @@ void lesson_buttons(const Style& style, const RunContext& context, const LessonB
                          .text = style.text("lesson.back"),
                          .size = {plan.back_width, plan.height},
                          .arrow = Arrow::Before,
-                         .enabled = lesson.step() > 0 || context.window.is_in_lecture};
+                         .enabled = lesson.step() > 0 || context.window.is_lecture_item};
     if (row_button(style, back))
-        actions.push_back(context.window.is_in_lecture ? Action(PreviousInLecture{}) : LessonBack{});
+        actions.push_back(context.window.is_lecture_item ? Action(PreviousInLecture{}) : LessonBack{});
     item_tooltip(style, style.text("help.lesson_back"));
 
     ImGui::SetCursorScreenPos({row.right() - plan.next_width + shift, row.y});

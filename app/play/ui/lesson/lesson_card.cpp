@@ -138,7 +138,7 @@ LessonCardPlan layout_card(const Style& style, const RunContext& context, float 
     const float inner = width - 2 * std::round(em * kCardPaddingX);
     plan.buttons = plan_lesson_buttons(style, inner);
     float y = plan.card.y + std::round(em * kCardPaddingY);
-    if (text_height && !context.window.is_in_lecture) {
+    if (text_height && !context.window.is_lecture_item) {
         const TextStyle text_style(style, kSmall);
         plan.chapter = {left, y, inner, ImGui::GetTextLineHeight()};
         y = plan.chapter.bottom() + std::round(em * kRowGap / 2);
@@ -181,7 +181,7 @@ std::string waiting_text(const Style& style, const RunContext& context) {
     const LessonPlayer& lesson = *context.lesson;
     const lesson::CompiledStep& step = lesson.compiled_step();
     if (!context.session.playing()) return std::string(style.text("lesson.paused"));
-    if (context.window.is_in_lecture) return {};
+    if (context.window.is_lecture_item) return {};
     const std::string awaited = localized_text(lesson.content().waits_for, context.card_languages.first);
     if (!awaited.empty() && context.session.now() < step.condition_met_at)
         return style.catalog.fill("lesson.waits_for", {{"what", awaited}});
@@ -267,9 +267,9 @@ void chapter_row(const Style& style, const RunContext& context, float width) {
     const auto& chapters = lesson.lesson().lesson.chapters;
     const std::size_t chapter = lesson.compiled_step().chapter;
     std::string title = localized_text(chapters[chapter].title, language);
-    if (chapters.size() > 1 && !context.window.is_in_lecture) title = std::to_string(chapter + 1) + "   " + title;
+    if (chapters.size() > 1 && !context.window.is_lecture_item) title = std::to_string(chapter + 1) + "   " + title;
     const std::string counter =
-        context.window.is_in_lecture ? "" : "  ·  " + step_number_text(style, lesson, lesson.step());
+        context.window.is_lecture_item ? "" : "  ·  " + step_number_text(style, lesson, lesson.step());
 
     float available_width = width;
     const auto draw_right_aligned = [&](const std::string& remark) {
@@ -488,7 +488,7 @@ void lesson_card(const Style& style, const RunContext& context, const LessonCard
     }
     // A lecture shows its progress in the top bar. The chapter then takes the place of the dots, and leaves its row to
     // the text.
-    const bool shows_progress = !context.window.is_in_lecture;
+    const bool shows_progress = !context.window.is_lecture_item;
     const float dots_width = width_for_dots(style, context, plan.buttons, row.width);
     if (shows_progress) {
         lesson_progress_bar(style, lesson, card, rounding);
