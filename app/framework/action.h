@@ -520,7 +520,7 @@ struct TextFileSaved : ScreenAction { // Follows an OfferTextFile if the user ha
 
 struct RunHandedOver : ScreenAction {}; // Follows HandOverRun. The run is the one that was shown last.
 
-// --- The two keys of a clicker, handled by the LecturePart of the top screen ---
+// --- The two keys of a clicker, handled by the top screen's LecturePart, or by a run on a detour ---
 
 struct NextInLecture : ScreenAction {};
 struct PreviousInLecture : ScreenAction {};

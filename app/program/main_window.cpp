@@ -61,6 +61,9 @@ void MainWindow::draw(const Style& style, const FrameContext& frame, Screen& scr
     const CommandState& state = frame.menus.commands;
     // Dear ImGui closes only the innermost menu, which reopens at once if the mouse is still on its item.
     if (state.view_state.menu_open && ImGui::IsKeyPressed(ImGuiKey_Escape, false)) close_all_popups();
+    if (state.view_state.menu_open && state.is_in_lecture &&
+        (ImGui::IsKeyPressed(ImGuiKey_PageDown) || ImGui::IsKeyPressed(ImGuiKey_PageUp)))
+        close_all_popups();
     // If a new screen takes the focus, Dear ImGui keeps the popup of the closed dialog, which swallows the next click.
     const bool is_new_screen = window.visit != last_visit_;
     last_visit_ = window.visit;

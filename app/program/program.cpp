@@ -141,6 +141,7 @@ std::string Program::suggested_path(Dialog dialog) const {
 void Program::prepare_frame(const render::PaintFonts& fonts, float content_scale, PointingDevice device) {
     fonts_ = fonts;
     const ImVec2 size = ImGui::GetIO().DisplaySize;
+    set_lecture_size(is_lecturing() && size.x > size.y); // a student may follow the plan on a phone
     const bool touch = device == PointingDevice::Touch;
     em_ = em_for(size.x, size.y, content_scale, {settings().text_percent, settings().presenting, touch});
     text_scale_ = std::max(1.0F, em_ / em_for(size.x, size.y, content_scale, {.touch = touch}));
@@ -192,7 +193,7 @@ CommandState Program::command_state() const {
                        .is_on_page = is_on_page(),
                        .has_own_picture = !screen().picture_name().empty()};
     state.is_presenting = settings().presenting;
-    state.is_in_lecture = screen().lecture() != nullptr;
+    state.is_in_lecture = screen().lecture() != nullptr || (is_lecturing() && !is_on_page());
     state.page_commands = screen().own_commands();
     if (!is_on_page()) {
         state.lesson = lesson();
@@ -346,6 +347,11 @@ void Program::handle(const ViewAction& action) {
 }
 
 void Program::handle(const SettingsAction& action) {
+    if (presenting_before_lecture_ && std::holds_alternative<TogglePresenting>(action)) {
+        Settings changed = settings();
+        app::apply(changed, action, languages_);
+        return settings_.override_with(std::move(changed));
+    }
     if (const auto problem = settings_.apply(action, languages_))
         show_error(view_state_, "error.settings", problem->message);
 }

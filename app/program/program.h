@@ -126,6 +126,7 @@ class Program {
     void open_page(const std::string& parameter);
     const CourseItem* next_item() const;
     void update_lecture();
+    void set_lecture_size(bool is_wanted);
 
     // --- Opening (program_files.cpp) ---
 
@@ -210,8 +211,8 @@ class Program {
     std::vector<Visit> stack_; // the last one is shown; a place may be in it several times
     int visit_count_ = 0;
     Visit last_list_; // the topmost screen that has no title, such as a place; its screen may be null
-    std::shared_ptr<Screen> lecture_screen_; // the topmost screen of a lecture above that page
-    bool was_presenting_before_lecture_ = false;
+    std::shared_ptr<Screen> lecture_screen_;                // the topmost screen of a lecture above that one
+    std::optional<bool> presenting_before_lecture_;         // set while a lecture overrides that setting
     std::map<std::string, std::shared_ptr<Screen>> places_; // those that were opened, by id
     std::vector<WindowAction> window_actions_;
 

@@ -24,7 +24,7 @@ void Program::change_stack(std::size_t count, std::shared_ptr<Screen> added) {
     if (problem) show_error(view_state_, "error.recording", problem->message);
 }
 
-// A lecture lasts until a page covers it or it leaves the stack. It has presentation size, which is not saved.
+// A lecture lasts until it leaves the stack, or a list such as a place covers it.
 void Program::update_lecture() {
     const std::shared_ptr<Screen> earlier_lecture = std::exchange(lecture_screen_, nullptr);
     last_list_ = {};
@@ -36,14 +36,18 @@ void Program::update_lecture() {
             lecture_screen_ = nullptr;
         }
     }
-    if (is_lecturing() == (earlier_lecture != nullptr)) return;
+    if (is_lecturing() || !earlier_lecture) return;
+    earlier_lecture->lecture()->store_position(/*is_running=*/false);
+    // Otherwise a command that shows the last run would start the lecture again.
+    if (play_.run->lecture() != nullptr) play_.run = std::dynamic_pointer_cast<RunScreen>(screen_of_place("play"));
+}
+
+// Turns presentation size on without saving it, or returns to the user's setting.
+void Program::set_lecture_size(bool is_wanted) {
+    if (is_wanted == presenting_before_lecture_.has_value()) return;
     Settings changed = settings();
-    if (is_lecturing()) {
-        was_presenting_before_lecture_ = std::exchange(changed.presenting, true);
-    } else {
-        changed.presenting = was_presenting_before_lecture_;
-        earlier_lecture->lecture()->store_position(/*is_running=*/false);
-    }
+    changed.presenting = is_wanted || *presenting_before_lecture_;
+    presenting_before_lecture_ = is_wanted ? std::optional(settings().presenting) : std::nullopt;
     settings_.override_with(std::move(changed));
 }
 

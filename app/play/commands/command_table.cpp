@@ -516,6 +516,7 @@ Outcome outcome_of(Command command, const CommandState& state) {
     if ((entry.traits & ChangesCluster) != 0) {
         if (auto why_not = read_only_reason(state.world)) return {.actions = {}, .why_not = std::move(why_not)};
     }
+    if (state.is_in_lecture && !entry.works_on_screen(state)) return unavailable("lecture.no_run");
     Outcome outcome = entry.outcome(state);
     // If the command needs a run but a page is open, the run is shown first.
     if (!entry.works_on_screen(state)) outcome.actions.insert(outcome.actions.begin(), ShowRun{});

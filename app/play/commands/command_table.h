@@ -124,7 +124,7 @@ struct CommandState {
     std::vector<Command> page_commands = {}; // see Screen::own_commands
     const history::MessageJourney* message = nullptr; // of the card that the user has opened
     bool is_presenting = false;
-    bool is_in_lecture = false; // see Screen::lecture
+    bool is_in_lecture = false; // the screen is an item of a lecture, or a run that was opened from one
 
     // Returns whether the lesson, rather than the user, decides what comes next.
     bool lesson_in_control() const { return lesson != nullptr && !lesson->taken_over(); }

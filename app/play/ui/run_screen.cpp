@@ -231,8 +231,9 @@ void RunScreen::tick(const Style& style, double seconds) {
     if (auto notice = session.take_notice()) show_notice(view_state_, std::move(*notice));
     sync_with_session(view_state_, session);
     send_held_requests();
-    if (!session.playing() && session.step() == nullptr && session.settled() && !ImGui::IsAnyMouseDown())
-        paused_at_ = session.now();
+    const bool is_at_rest =
+        !session.playing() && session.step() == nullptr && session.settled() && !ImGui::IsAnyMouseDown();
+    if (is_at_rest && !session.undo_history().can_undo()) paused_at_ = session.now();
     view_state_.seeking_for = session.progress() ? view_state_.seeking_for + seconds : 0;
 
     // The style's catalog is outdated if a lesson has just moved on to a cluster with other names.
@@ -413,6 +414,11 @@ bool RunScreen::apply(const Action& action, Actions& consequences) {
         const std::string text = write_run_as_lesson(document_.session().scenario(), save->title, settings().language);
         consequences.emplace_back(
             OfferTextFile{.file_name = file_stem(save->title) + ".json", .text = text, .is_new_lesson = true});
+    } else if (action.is<NextInLecture>() || action.is<PreviousInLecture>()) {
+        // This run is a detour, so both of its ends lead back to the lecture.
+        const bool has_step =
+            action.is<NextInLecture>() ? show_next_step(consequences) : show_previous_step(consequences);
+        if (!has_step) consequences.emplace_back(GoBack{});
     } else if (action.is<ContinueLesson>() && view_state_.dialog == Dialog::ShowOfHands) {
         consequences = memory_.hands_dialog.reveal();
     } else if (const auto lesson_action = action.as<LessonAction>()) {
@@ -509,7 +515,7 @@ void RunScreen::handle(const LessonAction& action) {
         return;
     }
     if (lesson()->is_asking() != was_asking) focus_question();
-    if (had_user_changes && !lesson()->taken_over())
+    if (had_user_changes && !lesson()->taken_over() && lecture() == nullptr)
         show_notice(view_state_, {.key = "lesson.own_kept", .values = {}, .offer = Notice::Offer::UserBranch});
     save_progress();
 }

@@ -91,7 +91,7 @@ class RunScreen final : public Screen {
     Document document_;
     const CourseItem* item_;
     sim::Time end_;           // of the scenario as it was opened
-    sim::Time paused_at_ = 0; // where the run last came to rest
+    sim::Time paused_at_ = 0; // where the run last came to rest before the user changed it
     struct {
         std::string file; // may be empty
         std::size_t step = 0;

@@ -35,9 +35,10 @@ TEST_P(ShippedPlan, shows_the_same_screens_each_time_in_both_directions) {
         EXPECT_THAT(forward, Each(Not(testing::ContainsRegex(distraction + std::string("[^a-z]")))));
 
     const std::vector<std::string> backward = click_through(ui, ImGuiKey_PageUp);
-    EXPECT_EQ(backward.back(), forward.front());
-    for (const std::string& screen : backward)
-        EXPECT_GT(std::ranges::count(forward, screen), 0) << screen;
+    // Going back skips only the predictions of challenges.
+    std::vector<std::string> reversed(forward.rbegin(), forward.rend());
+    std::erase_if(reversed, testing::Matches(HasSubstr("Predict:")));
+    EXPECT_EQ(backward, reversed);
     EXPECT_EQ(click_through(ui, ImGuiKey_PageDown), forward);
     EXPECT_EQ(click_through(ui, ImGuiKey_PageUp), backward);
     EXPECT_FALSE(std::filesystem::exists(ui.folder() / "state" / "lessons.json"));
@@ -131,10 +132,38 @@ TEST(Lecture, has_presentation_size_until_it_is_left_and_escape_does_not_leave_i
         ui.press("Esc");
         EXPECT_TRUE(ui.program().is_lecturing());
         EXPECT_TRUE(ui.program().settings().presenting);
+        ui.press("P");
+        ui.press("P");
         ui.choose({"title_menu", "leave_lecture"});
         EXPECT_FALSE(ui.program().is_lecturing());
         EXPECT_FALSE(ui.program().settings().presenting);
     }
+    EXPECT_FALSE(std::filesystem::exists(ui.folder() / "config" / "settings.json"));
+    ui.apply(app::ShowRun{});
+    EXPECT_FALSE(ui.program().is_lecturing());
+}
+
+TEST(Lecture, clicker_returns_from_a_run_that_was_opened_on_the_way) {
+    Interface ui(lecture_hall("topic=lecture-45"));
+    ui.click("item2");
+    for (const ImGuiKey key : {ImGuiKey_PageDown, ImGuiKey_PageUp}) {
+        ui.apply(app::OpenLink{"#scenario=first-election"});
+        ASSERT_FALSE(ui.program().is_on_page());
+        for (int presses = 0; presses < 30 && !ui.program().is_on_page(); ++presses)
+            click_remote(ui, key);
+        EXPECT_EQ(ui.program().screen().item()->id, "elect-a-leader");
+    }
+}
+
+TEST(Lecture, a_quick_press_does_not_skip_the_result_of_a_challenge) {
+    Interface ui({.page = "topic=lecture-45"});
+    ui.click("item2");
+    for (int presses = 0; presses < 30 && !presented_challenge(ui).is_finished(); ++presses)
+        click_remote(ui, ImGuiKey_PageDown);
+    click_remote(ui, ImGuiKey_PageDown);
+    EXPECT_THAT(projected(ui), HasSubstr("Two of three nodes"));
+    click_remote(ui, ImGuiKey_PageDown);
+    EXPECT_EQ(item_index(ui), 2U);
 }
 
 TEST(Lecture, goes_on_past_an_item_that_this_version_lacks) {
@@ -152,7 +181,11 @@ TEST(Lecture, shows_what_follows_from_a_crash_at_the_end_of_a_run) {
     click_remote(ui, ImGuiKey_PageUp);
     const raft::NodeId leader = sim::leader_even_if_paused(ui.world()).value();
     ui.apply(app::ApplyInputs{sim::Kill{leader}});
-    click_through(ui, ImGuiKey_PageDown);
+    const std::string address = ui.program().address();
+    for (int presses = 0; presses < 30 && item_index(ui) == 0; ++presses) {
+        EXPECT_EQ(ui.program().address(), address) << "a reload must resume before the crash";
+        click_remote(ui, ImGuiKey_PageDown);
+    }
     EXPECT_NE(sim::leader_even_if_paused(ui.world()).value_or(leader), leader);
 }
 
