@@ -14,16 +14,19 @@ namespace app {
 
 // --- Plans ---
 
+std::string first_id_of(const LecturePlan& plan) {
+    return std::string(kOwnPlanPrefix) + std::to_string(practice::hash_of_text(0, write_plan(plan)) % 100'000'000);
+}
+
 std::string PlanLibrary::add(const LecturePlan& plan) {
     for (const auto& [id, known] : plans_) {
         if (known == plan) return id;
     }
-    std::uint64_t number = practice::hash_of_text(0, write_plan(plan)) % 100'000'000;
-    const auto id = [&] { return std::string(kOwnPlanPrefix) + std::to_string(number); };
-    while (plans_.contains(id()))
-        ++number;
-    replace(id(), plan);
-    return id();
+    std::string id = first_id_of(plan);
+    for (int number = 2; plans_.contains(id); ++number)
+        id = first_id_of(plan) + '-' + std::to_string(number);
+    replace(id, plan);
+    return id;
 }
 
 void PlanLibrary::replace(const std::string& id, LecturePlan plan) {

@@ -11,13 +11,16 @@ namespace app {
 // The id of each of the lecturer's own plans begins with this. A shipped plan has the id of its topic.
 inline constexpr std::string_view kOwnPlanPrefix = "plan-";
 
+// Returns the id that the plan gets when it is added, unless that is taken.
+std::string first_id_of(const LecturePlan& plan);
+
 class PlanLibrary final : public SharedFile {
   public:
     // With an empty path, nothing is persisted.
     explicit PlanLibrary(std::filesystem::path file) : SharedFile(std::move(file)) { sync(); }
 
     const std::map<std::string, LecturePlan>& plans() const { return plans_; } // by id
-    // Returns the id of an equal plan if there is one. A new id depends only on the plan, unless it is taken.
+    // Returns the id of an equal plan if there is one.
     std::string add(const LecturePlan& plan);
     void replace(const std::string& id, LecturePlan plan);
     void remove(const std::string& id);

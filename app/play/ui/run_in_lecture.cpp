@@ -34,13 +34,15 @@ ScreenOrProblem run_screen_for_lecture(const Workspace& workspace, OpenedFile op
     return std::make_shared<RunScreen>(workspace, std::move(document), item);
 }
 
-// The cluster gets time to react to the last input, even if the lecturer has only just made that.
+// If the run was recorded only up to its last input, or the lecturer has made one since, the cluster gets time to
+// react.
 sim::Time RunScreen::end_in_lecture() const {
     const Session& session = document_.session();
     const sim::World& world = session.world();
     if (!sim::Capabilities(world).can_simulate()) return end_;
     const sim::InputSequence inputs = session.run().inputs(session.position().branch);
     const sim::Time last_input = inputs.empty() ? 0 : inputs.back().at;
+    if (last_input < end_ && !session.undo_history().can_undo()) return end_;
     return std::max(end_, last_input + 2 * sim::election_timeouts(world).max);
 }
 

@@ -9,6 +9,7 @@
 #include "app/play/ui/dialogs/cluster_dialog.h"
 #include "app/play/ui/run_screen.h"
 #include "raft/file/text/typed_text.h"
+#include "raft/sim/capabilities.h"
 
 namespace app {
 namespace {
@@ -26,14 +27,20 @@ PlanItem item_to_add(const CourseItem& item, const Workspace& workspace) {
     return {.file = page ? page->text : text, .title = workspace.course.title(item, workspace.language())};
 }
 
-// The plan gets the current branch of a run, as far as it is known.
+// The plan gets the current branch of a run up to the current moment. It gets all of a run that was not played here, or
+// was rewound.
 PlanItem item_to_add(RunScreen& run, const Workspace& workspace) {
     const Document& document = run.document();
     if (run.item() != nullptr && (document.lesson_in_control() || run.is_unchanged()))
         return item_to_add(*run.item(), workspace);
-    const file::Scenario whole = document.session().scenario();
-    const file::Scenario branch{
-        .config = whole.config, .inputs = current_inputs(whole), .until = whole.until, .bookmarks = whole.bookmarks};
+    const Session& session = document.session();
+    const bool is_from_file = !document.saved_file().empty() || !sim::Capabilities(session.world()).can_simulate();
+    const bool is_rewound = session.now() == 0 || session.has_input_after(session.now());
+    const file::Scenario whole = session.scenario();
+    const file::Scenario branch{.config = whole.config,
+                                .inputs = current_inputs(whole),
+                                .until = is_from_file || is_rewound ? session.end() : session.now(),
+                                .bookmarks = whole.bookmarks};
     return {.file = file::write_compactly(branch), .title = run.name()};
 }
 
@@ -100,6 +107,7 @@ void ItemChooserScreen::draw_page(const PageContext& context) {
     draw_column(style, "###chooser", kPlanWidth, [&] {
         title_text(style, style.text("lecture.choose"));
         action_button(context, {.key = "lecture.to_plan", .is_primary = true, .begins_row = true}, GoBack{});
+        action_button(context, {.key = "menu.undo", .is_enabled = editor_->can_undo()}, Undo{});
         ImGui::SameLine(0, style.em);
         text_colored(length_text(editor_->plan(), workspace()), style.theme.muted_text);
         section_heading(style, style.text("lecture.own"));

@@ -8,6 +8,7 @@
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
 #include "app/play/commands/command_table.h"
+#include "app/play/ui/shared/shortcuts.h"
 #include "app/teach/ui/item_chooser_screen.h"
 #include "app/teach/ui/lecture.h"
 
@@ -103,6 +104,8 @@ void PlanScreen::draw_timetable(const PageContext& context) const {
     action_button(context,
                   {.key = "lecture.start", .is_enabled = !items.empty(), .is_primary = true, .begins_row = true},
                   StartLecture{{}, {editor_->id()}});
+    claim_remote_keys();
+    if (context.keys.next) context.actions.emplace_back(StartLecture{{}, {editor_->id()}});
     const auto& last = workspace().shared.get<LastLecture>().position();
     const bool can_continue = last && last->plan == editor_->id() && last->item < items.size();
     if (can_continue) action_button(context, {"lecture.continue"}, StartLecture{{}, *last});
@@ -143,6 +146,7 @@ void PlanScreen::draw_form(const PageContext& context) {
         pop_popup_style();
     }
     section_heading(style, style.text("lecture.title"));
+    if (ImGui::IsWindowAppearing() && plan() == LecturePlan{} && style.touch_size <= 0) focus_next_item();
     if (const auto typed = text_field("###plan_title", style.text("lecture.untitled"), plan().title))
         context.actions.emplace_back(ChangePlan{{}, [=](LecturePlan& changed) { changed.title = *typed; }, "title"});
     if (plan().items.empty()) return section_heading(style, style.text("lecture.empty"));

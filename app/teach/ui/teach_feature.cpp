@@ -28,9 +28,10 @@ Actions resume_lecture(const Workspace& workspace) {
 }
 
 // A browser that stores nothing has forgotten the plan at a reload, but the web page may carry it.
-Action open_unknown_plan(const Workspace& workspace) {
-    const auto carried = plan_in_text(read_user_file(carried_file(workspace.assets)).value_or(""), "");
-    if (carried && std::holds_alternative<Action>(*carried)) return std::get<Action>(*carried);
+Action open_unknown_plan(const Workspace& workspace, const std::string& id) {
+    const auto read = read_plan(read_user_file(carried_file(workspace.assets)).value_or(""));
+    const auto* carried = read ? std::get_if<LecturePlan>(&*read) : nullptr;
+    if (carried != nullptr && first_id_of(*carried) == id) return OpenPlan{{}, *carried};
     return ShowNotice{{.is_error = true, .key = "lecture.unknown_plan"}};
 }
 
@@ -40,7 +41,7 @@ bool apply_teach_action(const Workspace& workspace, const Screen* /*top*/, const
     if (show != nullptr && find_plan(workspace, show->id)) {
         consequences = {PushScreen{std::make_shared<PlanScreen>(workspace, show->id)}};
     } else if (show != nullptr && show->id.starts_with(kOwnPlanPrefix)) {
-        consequences = {open_unknown_plan(workspace)};
+        consequences = {open_unknown_plan(workspace, show->id)};
     } else if (const auto* open = action.get_if<OpenPlan>()) {
         const std::string id = workspace.shared.get<PlanLibrary>().add(open->plan);
         consequences = {PushScreen{std::make_shared<PlanScreen>(workspace, id, open->is_editing)}};

@@ -13,6 +13,7 @@ namespace {
 std::vector<Card> plan_cards(const Style& style, const Workspace& workspace) {
     std::vector<Card> cards;
     for (const auto& [id, plan] : workspace.shared.get<PlanLibrary>().plans()) {
+        if (plan == LecturePlan{}) continue; // "Make a lecture plan" opens this one again
         const auto pictured = std::ranges::find_if(
             plan.items, [&](const PlanItem& item) { return workspace.course.find(item.key) != nullptr; });
         cards.push_back({.id = id,

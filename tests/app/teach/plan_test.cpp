@@ -64,6 +64,19 @@ TEST(LecturePlan, a_run_of_the_lecturers_own_plays_the_same_for_the_class) {
     EXPECT_EQ(click_through(student, ImGuiKey_PageDown), screens);
 }
 
+TEST(LecturePlan, a_situation_ends_where_the_lecturer_has_stopped_it) {
+    Interface ui(lecture_hall("place=teach"));
+    ui.choose({"teach.new_plan", "lecture.add", "exam.title"});
+    ui.press("Enter");
+    for (const char* key : {"→", "→", "→", "←"})
+        ui.press(key);
+    const sim::Time stopped_at = ui.session().now();
+    ui.choose({"hand_over_run", "lesson.done"});
+    ui.press("PgDn");
+    EXPECT_EQ(click_through(ui, ImGuiKey_PageDown).size(), 4U) << "the start, two steps and the summary";
+    EXPECT_EQ(ui.session().now(), stopped_at);
+}
+
 TEST(LecturePlan, keeps_a_copy_of_the_lecturers_own_lesson) {
     Interface ui(lecture_hall("place=teach"));
     const std::filesystem::path path = ui.folder() / "mine.json";
