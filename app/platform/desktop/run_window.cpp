@@ -105,6 +105,11 @@ void run(Program& program, Window& window, os::FileDialog& file_dialog) {
         draw(program, window, now - last_frame_time);
         last_frame_time = now;
         --frames_left;
+        // After a crash, the lecture resumes on the projector.
+        if (frames_left == 0 && program.is_lecturing()) {
+            const WindowGeometry placement = window.placement();
+            if (placement != program.settings().window) program.apply(placement);
+        }
         if (std::string new_title = program.window_title(); new_title != title) {
             title = std::move(new_title);
             window.set_title(title);

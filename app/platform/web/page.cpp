@@ -45,6 +45,7 @@ std::variant<std::unique_ptr<Page>, std::string> Page::open(const StartupRequest
     startup.share = script::share;
     startup.open_clipboard = script::open_copied;
     startup.fetch_blank_page = script::fetch_blank_page;
+    startup.may_resume = false; // a closed tab looks like a crash, and a reload has the address
     startup.downloads_files = true;
     startup.has_full_screen = script::has_full_screen();
     startup.has_reading_pages = script::has_reading_pages();
