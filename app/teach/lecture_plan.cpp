@@ -86,7 +86,7 @@ std::string point_of(const PlanItem& item, const Workspace& workspace) {
     const render::Catalog& catalog = workspace.language().catalog;
     std::string key = "point." + item.key;
     std::ranges::replace(key, '=', '.');
-    return typed_or(item.point, catalog.contains(key) ? std::string(catalog.get(key)) : title_of(item, workspace));
+    return typed_or(item.point, catalog.contains(key) ? std::string(catalog.get(key)) : label_of(item, workspace));
 }
 
 // --- The file ---

@@ -42,7 +42,7 @@ std::string length_text(const LecturePlan& plan, const Workspace& workspace);
 std::string title_of(const PlanItem& item, const Workspace& workspace);
 // "Challenge · Elect a leader".
 std::string label_of(const PlanItem& item, const Workspace& workspace);
-// Without the lecturer's own point, this is the catalog's "point.KIND.ID", or else the title.
+// Without the lecturer's own point, this is the catalog's "point.KIND.ID", or else the label.
 std::string point_of(const PlanItem& item, const Workspace& workspace);
 
 // --- The file ---

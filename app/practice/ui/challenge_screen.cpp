@@ -14,6 +14,7 @@
 #include "app/practice/ui/code_listing.h"
 #include "app/practice/ui/goal_view.h"
 #include "raft/core/join.h"
+#include "raft/file/text/typed_text.h"
 
 namespace app {
 namespace {
@@ -265,6 +266,9 @@ Caption ChallengeScreen::current_caption(const PageContext& context, const Chall
     // A compact panel has no heading above its moves, so the first caption says what to do.
     if (view.is_compact() && playback_.turn() == 0 && caption.tone == Caption::Tone::Plain)
         caption.note = context.style.text("practice.next_move");
+    // The class has not chosen the line itself, and no longer sees the code.
+    if (lecture() != nullptr && playback_.turn() == 0 && player_.line())
+        caption.note = file::normalize_text(player_.attempt().challenge().code[*player_.line() - 1]);
     return caption;
 }
 

@@ -1,6 +1,7 @@
 #include "app/practice/ui/lecture_question_screen.h"
 
 #include "app/practice/answer_lessons.h"
+#include "app/practice/ui/quiz_widgets.h"
 #include "app/practice/ui/task_screen.h"
 
 namespace app {
@@ -48,6 +49,9 @@ bool LectureQuestionScreen::handle(const Action& action, Actions& consequences) 
 }
 
 void LectureQuestionScreen::draw_page(const PageContext& context) {
+    const auto progress = [&] {
+        section_heading(context.style, question_number_text(player_.number(), player_.count(), context.style.catalog));
+    };
     const auto ending = [&] {
         if (step() == last_step()) prose(context.style, context.text(exercise_.task.why), context.style.theme.text);
     };
@@ -58,7 +62,7 @@ void LectureQuestionScreen::draw_page(const PageContext& context) {
         action_button(context, {.key = player_.is_final() ? "lesson.continue" : "hands.reveal", .is_primary = true},
                       NextInLecture{});
     };
-    view_.draw(context, exercise_, player_, {.progress = [] {}, .ending = ending, .buttons = buttons});
+    view_.draw(context, exercise_, player_, {progress, ending, buttons});
 }
 
 } // namespace app

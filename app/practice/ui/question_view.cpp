@@ -69,7 +69,7 @@ void QuestionView::draw_panel(const PageContext& context, const practice::Exerci
     }
     parts.progress();
     if (is_stacked(style)) draw_quiz_facts(style, player.quiz());
-    prose(style, quiz_question(player.quiz(), style.catalog), style.theme.text);
+    prose(style, quiz_question(player.quiz(), style.catalog), style.theme.text, style.presenting ? kTitle : kNormal);
     draw_choices(context, player);
     if (player.is_final()) draw_quiz_feedback(context, player);
     if (player.given() == nullptr && is_stacked(style)) {

@@ -56,12 +56,15 @@ ScreenLayout PointsScreen::draw(const Style& style, const WindowContext& /*conte
     constexpr float kWidth = 54; // em
     const float size = is_stacked(style) ? kTitle : render::kHugeText;
     const float gap = std::round(style.em * size * 0.7F);
-    std::string heading = catalog_text(key_ + ".heading");
-    if (last_page() > 0) heading += "  " + std::to_string(page_ + 1) + "/" + std::to_string(last_page() + 1);
     draw_column(style, "###points", kWidth, [&] {
         {
             const TextStyle text_style(style, size * 1.4F, render::Weight::Bold);
-            text_wrapped(heading, style.theme.text);
+            text_wrapped(style.text(key_ + ".heading"), style.theme.text);
+        }
+        if (last_page() > 0) {
+            text_wrapped(style.catalog.fill("lecture.page_of", {{"number", std::to_string(page_ + 1)},
+                                                                {"count", std::to_string(last_page() + 1)}}),
+                         style.theme.muted_text);
         }
         const TextStyle text_style(style, size);
         ImGui::Indent(2 * gap);

@@ -34,7 +34,7 @@ const Registration kExemptTexts([](Registry& registry) {
     // About the user's progress, answers and score. The tests of lessons, experiments and challenges
     // check which answer is right.
     registry.general_texts({
-        "lab.predicted_nothing", "lab.predicted_right", "lab.predicted_wrong", "lecture.item_of",
+        "lab.predicted_nothing", "lab.predicted_right", "lab.predicted_wrong", "lecture.item_of", "lecture.page_of",
         "lesson.beat_of", "lesson.goes_on",
         "lesson.goes_on.finger", "lesson.outcome", "lesson.outcome_other", "lesson.outcome_right",
         "lesson.pace_automatic", "lesson.plays_until", "lesson.print_choices", "lesson.waits_for",
