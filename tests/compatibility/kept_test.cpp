@@ -9,6 +9,7 @@
 #include "app/homework/teaching_file.h"
 #include "app/play/files/autosave.h"
 #include "app/play/files/open_document.h"
+#include "app/teach/plan_library.h"
 #include "tests/compatibility/stored.h"
 
 namespace {
@@ -66,6 +67,16 @@ TEST(Stored, drafts_of_assignments_still_open) {
             ASSERT_TRUE(editor.restore(draft));
             EXPECT_EQ(json::parse(editor.text()), json::parse(draft.text));
         }
+    }
+}
+
+TEST(Stored, lecture_plans_still_open) {
+    for (const fs::path& path : all_kept("plans")) {
+        const app::PlanLibrary library(path);
+        const json texts = json::parse(stored::text_of(path)).at("plans");
+        ASSERT_EQ(library.plans().size(), texts.size());
+        for (const auto& [id, plan] : library.plans())
+            EXPECT_EQ(json::parse(app::write_plan(plan)), json::parse(texts.at(id).get<std::string>()));
     }
 }
 
