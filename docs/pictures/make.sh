@@ -300,7 +300,7 @@ picture_lecture_plan() {
 picture_show_of_hands() {
     open_window '' '#topic=lecture-45&item=1&step=68.question'
     press shift+h
-    xdotool key --delay 300 1 4 Tab Tab Tab Tab 2 2
+    xdotool key --delay 300 1 4 Tab 2 2
     click_and_leave 900 695 # leaves the field, whose cursor blinks
     save
 }

@@ -266,7 +266,10 @@ TEST(ShowOfHands, takes_clicks_and_no_letters_and_the_clicker_reveals_the_answer
     ui.click("show_of_hands");
     ui.run_frames();
     ui.type("x4y");
-    ui.choose({"hands_1_2_5", "hands_1_2_-1"});
+    ui.press("Tab");
+    ui.run_frames();
+    ui.type("1");
+    ui.choose({"hands_1_2_5", "hands_1_2_-1", "hands_1_2_-1"});
     ui.press("PgDn");
     EXPECT_FALSE(ui.program().lesson()->is_asking());
     EXPECT_FALSE(ui.program().lesson()->pending_choice()) << "4 to 4 is a tie";

@@ -41,11 +41,13 @@ void HandsDialog::draw_counter(const Style& style, std::size_t round, std::size_
     const std::string id = "###hands_" + std::to_string(round + 1) + '_' + std::to_string(choice + 1);
     const float gap = std::round(style.em * 0.2F);
     const auto button = [&](const char* text, int change) {
+        ImGui::PushItemFlag(ImGuiItemFlags_NoTabStop, true); // Tab goes from field to field
         ImGui::PushStyleVarX(ImGuiStyleVar_FramePadding, 0);
         const std::string label = text + id + '_' + std::to_string(change);
         if (ImGui::Button(label.c_str(), {ImGui::GetFrameHeight(), 0}))
             hands = std::clamp(hands + change, 0, kMaxHands);
         ImGui::PopStyleVar();
+        ImGui::PopItemFlag();
         ImGui::SameLine(0, gap);
     };
     ImGui::BeginDisabled(!is_current);
