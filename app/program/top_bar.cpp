@@ -234,9 +234,10 @@ void lecture_track(const Style& style, const Screen& screen) {
 void lecture_indicator(const Style& style, const Screen& screen, Actions& actions) {
     const auto chevron = [&](float direction) {
         return [&style, half = direction * style.em * 0.18F](ImDrawList& draw, ImVec2 at) {
-            for (const float end : {-2 * half, 2 * half})
+            for (const float end : {-2 * half, 2 * half}) {
                 draw.AddLine({at.x + half, at.y}, {at.x - half, at.y + end}, to_u32(style.theme.muted_text),
                              style.em * 0.11F);
+            }
         };
     };
     if (bar_button(style, "lecture_previous", chevron(-1))) actions.emplace_back(PreviousInLecture{});

@@ -22,7 +22,8 @@ def reload_at_the_question(page):
 
 
 def f5_reloads(page):
-    return page.ask("""const key = (type) => new KeyboardEvent(type, { code: "F5", key: "F5", bubbles: true, cancelable: true });
+    return page.ask("""const key = (type) =>
+            new KeyboardEvent(type, { code: "F5", key: "F5", bubbles: true, cancelable: true });
         return [key("keydown"), key("keyup")].map((event) => canvas.dispatchEvent(event))[0]""")
 
 

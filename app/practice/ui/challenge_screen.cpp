@@ -266,7 +266,7 @@ Caption ChallengeScreen::current_caption(const PageContext& context, const Chall
     // A compact panel has no heading above its moves, so the first caption says what to do.
     if (view.is_compact() && playback_.turn() == 0 && caption.tone == Caption::Tone::Plain)
         caption.note = context.style.text("practice.next_move");
-    // The class has not chosen the line itself, and no longer sees the code.
+    // The cluster has replaced the code, and the class may not have chosen the line itself.
     if (lecture() != nullptr && playback_.turn() == 0 && player_.line())
         caption.note = file::normalize_text(player_.attempt().challenge().code[*player_.line() - 1]);
     return caption;

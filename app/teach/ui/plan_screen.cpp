@@ -182,9 +182,10 @@ void PlanScreen::draw_item_fields(const PageContext& context, std::size_t index)
         text_colored(style.text("lecture." + name), style.theme.muted_text);
         ImGui::SameLine(left + std::round(3.5F * style.em));
         const std::string id = "###" + name + number;
-        if (const auto typed = text_field(id.c_str(), hint, item.*member))
+        if (const auto typed = text_field(id.c_str(), hint, item.*member)) {
             context.actions.emplace_back(
                 ChangePlan{{}, [=](LecturePlan& changed) { changed.items[index].*member = *typed; }, id});
+        }
     };
     if (item.is_own()) field("title", &PlanItem::title, title_of(item, workspace()));
     field("point", &PlanItem::point, point_of(item, workspace()));
@@ -197,9 +198,10 @@ void PlanScreen::draw_item_buttons(const PageContext& context, std::size_t index
     if (begin_combo(style, ("###minutes" + number).c_str(), minutes_text(style, current).c_str(),
                     kMinutesWidth * style.em)) {
         for (const int minutes : {1, 2, 3, 4, 5, 6, 8, 10, 12, 15, 20, 30}) {
-            if (combo_item(minutes_text(style, minutes) + "###" + std::to_string(minutes), minutes == current))
+            if (combo_item(minutes_text(style, minutes) + "###" + std::to_string(minutes), minutes == current)) {
                 context.actions.emplace_back(
                     ChangePlan{{}, [=](LecturePlan& changed) { changed.items[index].minutes = minutes; }});
+            }
         }
         end_combo();
     }
