@@ -32,7 +32,8 @@ def a_lecture_survives_a_reload_and_the_keys_of_a_clicker(page):
     page.ask("window.locks = 0; navigator.wakeLock.request = async () => (++locks, { release: () => --locks })")
     press(page, "Start the lecture")
     page.until(lambda: page.ask("return locks") == 1, "the screen stays awake")
-    press(page, "Back")
+    press(page, "How Raft works")
+    press(page, "Leave the lecture")
     page.until(lambda: page.ask("return locks") == 0 and "item=" not in page.link(), "the screen may sleep again")
     assert f5_reloads(page)
 
