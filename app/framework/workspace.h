@@ -2,9 +2,9 @@
 #pragma once
 
 #include <filesystem>
-#include <map>
 #include <memory>
 #include <typeindex>
+#include <unordered_map>
 
 #include "app/framework/lesson_library.h"
 #include "app/framework/text/languages.h"
@@ -32,7 +32,8 @@ class SharedState {
     }
 
   private:
-    std::map<std::type_index, std::shared_ptr<void>> objects_;
+    // A std::map would lose objects, because MinGW 12 orders the types of unnamed namespaces inconsistently.
+    std::unordered_map<std::type_index, std::shared_ptr<void>> objects_;
 };
 
 // The workspace and everything in it outlive all screens.
