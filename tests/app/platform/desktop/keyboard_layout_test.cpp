@@ -15,6 +15,11 @@ TEST(KeyboardLayout, finds_plus_minus_and_digits) {
     EXPECT_EQ(app::shortcut_key(GLFW_KEY_4, '\'', false), ImGuiKey_4) << "French";
 }
 
+TEST(KeyboardLayout, keeps_ctrl_1_where_that_key_types_a_plus) {
+    EXPECT_EQ(app::shortcut_key(GLFW_KEY_1, '+', false), ImGuiKey_1) << "Czech";
+    EXPECT_EQ(app::shortcut_key(GLFW_KEY_MINUS, '=', false), ImGuiKey_Equal) << "Czech";
+}
+
 TEST(KeyboardLayout, leaves_other_keys_to_the_backend) {
     EXPECT_EQ(app::shortcut_key(GLFW_KEY_Z, 'Z', true), ImGuiKey_None);
     EXPECT_EQ(app::shortcut_key(GLFW_KEY_1, '!', true), ImGuiKey_None);
