@@ -92,9 +92,9 @@ class ChallengePlayer {
     const std::optional<practice::PlayerMove>& hinted_move() const { return hinted_move_; }
     void ask_for_hint();
 
-    // For a lecture: takes the next step of `model`, which is a whole answer. That may ask for a prediction, or play
-    // the move that waits for one. After other moves it searches for another solution, and if that fails, takes them
-    // back.
+    // Takes the next step of `model`, a complete answer that a lecture demonstrates. A crux takes two steps: the first
+    // asks for a prediction, and the second plays the move. If the class has made other moves, this searches for a
+    // solution that continues them. If it finds none, the next call takes those moves back.
     void demonstrate_step(const practice::Answer& model);
 
     // Returns whether the explorer is looking for a hint or for the proof of a dead end.

@@ -1,27 +1,23 @@
-// The solution of a challenge that a lecture demonstrates. The search for it can take a second, so it runs while the
-// class reads the task.
+// The solutions of the shipped challenges, which a lecture demonstrates. They are stored, because a search can take
+// seconds, and its result need not agree with the challenge's hint.
 #pragma once
 
-#include "app/play/session/live_search.h"
+#include <filesystem>
+#include <optional>
+#include <string_view>
+#include <variant>
+
 #include "raft/practice/assignment.h"
-#include "raft/practice/attempt.h"
 
 namespace app {
 
-class ModelAnswer {
-  public:
-    explicit ModelAnswer(const practice::Attempt& start) : start_(start), search_(start.search_request()) {}
+// Translates moves such as "timeout A, A>B, B>A" (docs/recipes.md). If the challenge has code, the answer first marks
+// its faulty line. Returns nullopt if a move is not possible. The exercise must be a challenge.
+std::optional<practice::Answer> answer_of_script(const practice::Exercise& exercise, std::string_view script);
 
-    bool is_searching() const { return search_.has_value(); }
-    // Does the work of one frame.
-    void continue_search();
-    // Finishes the search first. The answer is empty if the explorer finds none.
-    const practice::Answer& get();
-
-  private:
-    practice::Attempt start_;
-    std::optional<LiveSearch> search_;
-    practice::Answer answer_;
-};
+// Returns the challenge's solution from challenges/solutions.json. If the challenge hides a mistake, the answer ends by
+// naming it.
+std::variant<practice::Answer, file::Problem> load_model_answer(const std::filesystem::path& assets,
+                                                                const practice::Exercise& exercise);
 
 } // namespace app

@@ -115,13 +115,11 @@ void ChallengeScreen::enter() {
 
 void ChallengeScreen::tick(const Style& style, double seconds) {
     if (player_.is_searching()) player_.continue_search();
-    if (model_answer_ && model_answer_->is_searching()) model_answer_->continue_search();
     playback_.tick(player_, seconds, style.reduced_motion);
 }
 
 double ChallengeScreen::seconds_until_change() const {
-    const bool is_searching = player_.is_searching() || (model_answer_ && model_answer_->is_searching());
-    return is_searching || playback_.is_moving() ? 0 : Screen::seconds_until_change();
+    return player_.is_searching() || playback_.is_moving() ? 0 : Screen::seconds_until_change();
 }
 
 bool ChallengeScreen::handle(const Action& action, Actions& consequences) {
@@ -190,8 +188,7 @@ bool ChallengeScreen::show_next_step(Actions& /*consequences*/) {
         playback_ = {};
         return was_flying;
     }
-    if (model_answer_->get().empty()) return false;
-    player_.demonstrate_step(model_answer_->get());
+    player_.demonstrate_step(model_answer_);
     select_last_mover();
     return true;
 }
@@ -266,7 +263,7 @@ Caption ChallengeScreen::current_caption(const PageContext& context, const Chall
     // A compact panel has no heading above its moves, so the first caption says what to do.
     if (view.is_compact() && playback_.turn() == 0 && caption.tone == Caption::Tone::Plain)
         caption.note = context.style.text("practice.next_move");
-    // The cluster has replaced the code, and the class may not have chosen the line itself.
+    // The note quotes the faulty line, because the clicker may have marked it, and the cluster now replaces the code.
     if (lecture() != nullptr && playback_.turn() == 0 && player_.line())
         caption.note = file::normalize_text(player_.attempt().challenge().code[*player_.line() - 1]);
     return caption;

@@ -2,7 +2,6 @@
 // moves.
 #pragma once
 
-#include "app/practice/model_answer.h"
 #include "app/practice/ui/challenge_view.h"
 #include "app/practice/ui/move_list.h"
 #include "app/practice/ui/task_screen.h"
@@ -13,11 +12,11 @@ class ChallengeScreen final : public TaskScreen {
   public:
     ChallengeScreen(const Workspace& workspace, const std::shared_ptr<AssignmentWork>& work, std::size_t task)
         : TaskScreen(workspace, work, task), player_(work->resume_challenge(task)) {}
-    // For a lecture, which ignores the stored work.
-    ChallengeScreen(const Workspace& workspace, std::size_t shipped_task)
+    // Shows a shipped challenge in a lecture, without the stored work. The clicker steps through `model_answer`.
+    ChallengeScreen(const Workspace& workspace, std::size_t shipped_task, practice::Answer model_answer)
         : TaskScreen(workspace, practice_state(workspace).challenges, shipped_task),
           player_(exercise(), {}, /*is_homework=*/false, workspace.languages),
-          model_answer_(player_.attempt()) {}
+          model_answer_(std::move(model_answer)) {}
 
     sim::NodeNames node_names() const override { return exercise().setup.config.names; }
     std::string spoken_text() const override;
@@ -28,7 +27,7 @@ class ChallengeScreen final : public TaskScreen {
     bool show_next_step(Actions& consequences) override;
     bool show_previous_step(Actions& consequences) override;
     void begin_at(const LectureStep& step) override;
-    void begin_at_end() override { begin_at(model_answer_->get()); }
+    void begin_at_end() override { begin_at(model_answer_); }
     LectureStep current_step() const override;
     float fraction_done() const override;
 
@@ -51,7 +50,7 @@ class ChallengeScreen final : public TaskScreen {
     void draw_buttons(const PageContext& context, const ChallengeView& view) const;
 
     ChallengePlayer player_;
-    std::optional<ModelAnswer> model_answer_; // only in a lecture
+    practice::Answer model_answer_; // empty outside a lecture
     ChallengePlayback playback_;
     MoveListState move_list_;
     render::LayoutCache node_positions_;

@@ -5,6 +5,7 @@
 #include "app/play/files/card_picture.h"
 #include "app/play/ui/dialogs/cluster_dialog.h"
 #include "app/practice/assignment_files.h"
+#include "app/practice/model_answer.h"
 #include "app/practice/practice_text.h"
 #include "app/practice/ui/challenge_screen.h"
 #include "app/practice/ui/exam_screen.h"
@@ -24,7 +25,7 @@ struct OpenRandomQuestion : ScreenAction {
 };
 struct OpenExam : ScreenAction {};
 
-// The class gets the questions that the lecturer has rehearsed.
+// The seed is fixed, so that the class gets the questions that the lecturer has rehearsed.
 constexpr std::uint32_t kLectureSeed = 1;
 
 class ChallengeItemKind final : public ItemKind {
@@ -64,7 +65,10 @@ class ChallengeItemKind final : public ItemKind {
             return std::make_shared<LectureQuestionScreen>(
                 workspace(), item, exercise, practice::quizzes_of(shipped_challenges(workspace()), exercise, ""));
         }
-        return std::make_shared<ChallengeScreen>(workspace(), index_of(item));
+        auto answer = load_model_answer(workspace().assets, exercise);
+        if (auto* problem = std::get_if<file::Problem>(&answer)) return std::move(*problem);
+        return std::make_shared<ChallengeScreen>(workspace(), index_of(item),
+                                                 std::get<practice::Answer>(std::move(answer)));
     }
 
     std::string rating_text(const CourseItem& item) const override {
@@ -129,7 +133,8 @@ class ExamItemKind final : public ItemKind {
         return OpenExam{};
     }
 
-    // A lecture asks only the generated questions. The written ones are few, and the students will meet them again.
+    // A lecture leaves out the exam's written questions. They never vary, so showing their answers would spoil the exam
+    // for the students.
     ScreenOrProblem lecture_screen(const CourseItem& item) const override {
         auto source = load_exam_source(workspace().assets);
         if (auto* problem = std::get_if<file::Problem>(&source)) return std::move(*problem);

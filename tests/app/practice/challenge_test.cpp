@@ -4,15 +4,14 @@
 
 #include <algorithm>
 #include <fstream>
-#include <sstream>
 
 #include "app/play/files/open_document.h"
 #include "app/play/text/flaw_text.h"
 #include "app/practice/challenge_text.h"
+#include "app/practice/model_answer.h"
 #include "raft/sim/random.h"
 #include "tests/app/interface.h"
 #include "tests/app/practice/practice_helpers.h"
-#include "tests/source_folder.h"
 
 namespace app_tests {
 namespace {
@@ -43,37 +42,15 @@ Attempt start_of(const practice::Exercise& exercise) {
     return {std::get<lesson::Challenge>(exercise.task.what), exercise.setup};
 }
 
-// Turns a script in the notation of hints.txt into an answer. Commas separate the moves. "A>B" delivers the newest
-// message from A to B, "A>B oldest" the oldest one, and "A>B twice" copies the message first.
 practice::Answer answer_of(const practice::Exercise& exercise, const std::string& script) {
-    Attempt attempt = start_of(exercise);
-    practice::Answer answer;
-    if (!attempt.challenge().code.empty()) answer.push_back(practice::write_line(attempt.challenge().wrong_line));
-    const auto play = [&](const std::string& move) {
-        EXPECT_TRUE(attempt.play(move)) << exercise.id << ": " << move;
-        answer.push_back(move);
-    };
-    std::istringstream words(script);
-    for (std::string word; std::getline(words >> std::ws, word, ',');) {
-        std::string message_id;
-        for (const PlayerMove& move : attempt.possible_moves()) {
-            if (!app::is_about_message(move) || (word.ends_with("oldest") && !message_id.empty())) continue;
-            const raft::Message& message = attempt.message_of(move)->message;
-            if (word.starts_with(std::string{raft::name_of(message.from), '>', raft::name_of(message.to)}))
-                message_id = std::to_string(move.move.message);
-        }
-        if (word.ends_with("twice")) play("copy " + message_id);
-        play(message_id.empty() ? word : "deliver " + message_id);
-    }
-    return answer;
+    return app::answer_of_script(exercise, script).value();
 }
 
+// The model answer does what the first hint says. This leaves out its last word if that names a hidden mistake.
 practice::Answer hinted_answer(const practice::Exercise& exercise) {
-    std::ifstream file(tests::source_folder() / "tests/app/practice/hints.txt");
-    for (std::string line; std::getline(file, line);) {
-        if (line.starts_with(exercise.id + ':')) return answer_of(exercise, line.substr(exercise.id.size() + 1));
-    }
-    return {};
+    auto answer = std::get<practice::Answer>(app::load_model_answer(assets(), exercise));
+    if (!start_of(exercise).challenge().suspects.empty()) answer.pop_back();
+    return answer;
 }
 
 app::Caption caption_after(std::string_view id, const std::string& script, bool is_homework = false) {
@@ -193,6 +170,29 @@ TEST(Challenges, are_solved_by_following_their_hint_which_passes_every_milestone
             EXPECT_FALSE(turn.dead_end) << turn.move;
             EXPECT_NE(turn.reason.rule.in("en"), "") << turn.move;
         }
+    }
+}
+
+TEST(Challenges, are_demonstrated_to_their_end_without_waiting_for_a_search) {
+    for (const practice::Exercise& exercise : challenges()) {
+        const auto model = std::get<practice::Answer>(app::load_model_answer(assets(), exercise));
+        ChallengePlayer player(exercise, {}, /*is_homework=*/false, languages());
+        for (std::size_t word = 0; word < model.size(); ++word) {
+            player.demonstrate_step(model);
+            if (player.prediction()) player.demonstrate_step(model);
+        }
+        EXPECT_TRUE(player.is_finished()) << exercise.id;
+        EXPECT_EQ(player.answer(), model) << exercise.id;
+    }
+}
+
+TEST(Challenges, report_a_model_answer_that_is_missing_or_impossible) {
+    const TempFolder folder;
+    std::filesystem::create_directory(folder.path() / "challenges");
+    std::ofstream(folder.path() / "challenges" / "solutions.json") << R"({"elect-a-leader": "timeout A, B>C"})";
+    for (const std::string id : {"elect-a-leader", "figure-8"}) {
+        const auto loaded = app::load_model_answer(folder.path(), challenge_named(id));
+        EXPECT_THAT(std::get<file::Problem>(loaded).location, testing::EndsWith("solutions.json: " + id));
     }
 }
 
