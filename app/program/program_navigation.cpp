@@ -24,7 +24,7 @@ void Program::change_stack(std::size_t count, std::shared_ptr<Screen> added) {
     if (problem) show_error(view_state_, "error.recording", problem->message);
 }
 
-// A lecture lasts until it leaves the stack, or a list such as a place covers it.
+// A lecture ends when its screen leaves the stack, or when the user opens a list such as Learn on top of it.
 void Program::update_lecture() {
     const std::shared_ptr<Screen> earlier_lecture = std::exchange(lecture_screen_, nullptr);
     last_list_ = {};

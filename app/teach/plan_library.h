@@ -11,7 +11,7 @@ namespace app {
 // The id of each of the lecturer's own plans begins with this. A shipped plan has the id of its topic.
 inline constexpr std::string_view kOwnPlanPrefix = "plan-";
 
-// Returns the id that the plan gets when it is added, unless that is taken.
+// Derives an id from the plan's contents. PlanLibrary::add uses it unless another plan already has it.
 std::string first_id_of(const LecturePlan& plan);
 
 class PlanLibrary final : public SharedFile {
@@ -20,7 +20,7 @@ class PlanLibrary final : public SharedFile {
     explicit PlanLibrary(std::filesystem::path file) : SharedFile(std::move(file)) { sync(); }
 
     const std::map<std::string, LecturePlan>& plans() const { return plans_; } // by id
-    // Returns the id of an equal plan if there is one.
+    // Returns the plan's id. If the library has an equal plan, it adds nothing and returns the id of that one.
     std::string add(const LecturePlan& plan);
     void replace(const std::string& id, LecturePlan plan);
     void remove(const std::string& id);
@@ -50,7 +50,7 @@ bool is_position_parameter(std::string_view name);
 // Returns nullopt if the parameters name no item.
 std::optional<LecturePosition> read_position(const std::string& plan, std::string_view parameters);
 
-// It has a small file of its own, because each step of a lecture writes it.
+// Remembers where the last lecture stopped. This has a small file of its own, because it is written at each step.
 class LastLecture {
   public:
     // With an empty path, nothing is persisted.

@@ -23,7 +23,8 @@ class LecturePart {
     // The index equals the count on the screen that ends the lecture.
     virtual std::size_t item_index() const = 0;
     virtual std::size_t item_count() const = 0;
-    // These three are like the functions of Screen. The program calls them before, or instead of, those.
+    // These three correspond to functions of Screen. The address replaces the screen's, the menu items are added to the
+    // screen's, and apply() sees each action before the screen does.
     virtual std::string address() const = 0;
     virtual void menu_items(const Style& style, Actions& actions) const = 0;
     virtual bool apply(const Action& action, Actions& consequences) = 0;

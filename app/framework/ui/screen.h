@@ -53,7 +53,8 @@ class Screen {
     virtual bool is_finished() const { return false; }
     // The list that the screen shows. An item that is opened from it leads on to the next one of that list.
     virtual const Topic* topic() const { return nullptr; }
-    // A page that asks for a run returns the catalog key of a button. Each run that is opened from it has that button.
+    // A page that wants a run from the user returns the catalog key of a label, such as "Add to the plan". Each run
+    // that is opened from that page then has a button with this label in the top bar, which sends HandOverRun.
     virtual std::string_view run_request() const { return {}; }
 
     // Called when the screen becomes the top of the stack, and when it stops being that. leave() returns a problem if

@@ -105,7 +105,7 @@ void run(Program& program, Window& window, os::FileDialog& file_dialog) {
         draw(program, window, now - last_frame_time);
         last_frame_time = now;
         --frames_left;
-        // After a crash, the lecture resumes on the projector.
+        // The placement is saved during a lecture, so that it resumes on the projector after a crash.
         if (frames_left == 0 && program.is_lecturing()) {
             const WindowGeometry placement = window.placement();
             if (placement != program.settings().window) program.apply(placement);

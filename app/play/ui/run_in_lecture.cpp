@@ -34,8 +34,8 @@ ScreenOrProblem run_screen_for_lecture(const Workspace& workspace, OpenedFile op
     return std::make_shared<RunScreen>(workspace, std::move(document), item);
 }
 
-// If the run was recorded only up to its last input, or the lecturer has made one since, the cluster gets time to
-// react.
+// Returns the time after which the lecture goes to the next item. That is the scenario's end, unless the scenario ends
+// with an input or the lecturer has made one. The cluster then gets two election timeouts to react.
 sim::Time RunScreen::end_in_lecture() const {
     const Session& session = document_.session();
     const sim::World& world = session.world();

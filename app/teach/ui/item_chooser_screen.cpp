@@ -50,7 +50,8 @@ bool has_item(const LecturePlan& plan, const CourseItem& item) {
 
 } // namespace
 
-// Only an item of the course has a check mark here. After any other, the page returns to the plan to show it.
+// An added item of the course gets a check mark on this page. Other items do not, so the page returns to the plan,
+// where the user sees them.
 Actions ItemChooserScreen::append(PlanItem item) {
     const bool returns = item.is_own() || item.is_break();
     if (std::optional<Notice> refusal = editor_->append(std::move(item))) return {ShowNotice{std::move(*refusal)}};

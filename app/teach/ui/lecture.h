@@ -1,4 +1,5 @@
-// Gives a plan as one presentation. Its items take turns in a single entry of the stack of screens.
+// Gives a plan as one presentation. The screen of each item replaces that of the item before, so Back leaves the
+// lecture.
 #pragma once
 
 #include "app/teach/plan_library.h"

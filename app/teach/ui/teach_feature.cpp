@@ -27,7 +27,8 @@ Actions resume_lecture(const Workspace& workspace) {
     return {ShowTopic{last.position()->plan}, StartLecture{{}, *last.position()}};
 }
 
-// A browser that stores nothing has forgotten the plan at a reload, but the web page may carry it.
+// Handles a link to a plan that is not in the library. That happens after a reload if the browser stores nothing. If
+// this web page was saved from the same plan, it contains a copy, which is opened instead.
 Action open_unknown_plan(const Workspace& workspace, const std::string& id) {
     const auto read = read_plan(read_user_file(carried_file(workspace.assets)).value_or(""));
     const auto* carried = read ? std::get_if<LecturePlan>(&*read) : nullptr;
