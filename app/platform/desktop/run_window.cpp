@@ -105,7 +105,7 @@ void run(Program& program, Window& window, os::FileDialog& file_dialog) {
         draw(program, window, now - last_frame_time);
         last_frame_time = now;
         --frames_left;
-        // The placement is saved during a lecture, so that it resumes on the projector after a crash.
+        // Saves the window's position now, so that after a crash the lecture reopens on the projector.
         if (frames_left == 0 && program.is_lecturing()) {
             const WindowGeometry placement = window.placement();
             if (placement != program.settings().window) program.apply(placement);

@@ -169,7 +169,7 @@ struct CommandInfo {
 std::span<const CommandInfo> all_commands();
 const CommandInfo& info(Command command);
 const CommandInfo* command_of_key(std::string_view key);
-// This overload also maps B to the blank screen where that applies, because some clickers send B for it.
+// In presentation size, this overload lets B blank the screen unless B sets a bookmark. Some clickers send that key.
 const CommandInfo* command_of_key(std::string_view key, const CommandState& state);
 
 // A heading of the help and of docs/keys.md, with the first command of each row below it.

@@ -263,7 +263,7 @@ Caption ChallengeScreen::current_caption(const PageContext& context, const Chall
     // A compact panel has no heading above its moves, so the first caption says what to do.
     if (view.is_compact() && playback_.turn() == 0 && caption.tone == Caption::Tone::Plain)
         caption.note = context.style.text("practice.next_move");
-    // The note quotes the faulty line, because the clicker may have marked it, and the cluster now replaces the code.
+    // Marking the faulty line closes the page of code. The note quotes that line, so that the class can read it.
     if (lecture() != nullptr && playback_.turn() == 0 && player_.line())
         caption.note = file::normalize_text(player_.attempt().challenge().code[*player_.line() - 1]);
     return caption;
