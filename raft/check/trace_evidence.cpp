@@ -66,6 +66,11 @@ bool is_from_leadership(const sim::LogReport* report, raft::Term term) {
     return report != nullptr && report->term == term && report->role != raft::Role::Follower;
 }
 
+// Returns whether the node leads the term only according to another node, which may be mistaken.
+bool leads_by_hearsay(const sim::World& world, NodeId node, raft::Term term) {
+    return std::ranges::count(world.config.imported->leader_reports.at(node), term, &sim::LeaderReport::term) > 0;
+}
+
 // Weighs the finding that a leader lacks a committed entry.
 Evidence weigh_missing_entry(const Violation& violation, const LogReports& reports) {
     for (const sim::LogReport* report : {reports.previous, reports.next}) {
@@ -237,6 +242,13 @@ Evidence weigh(const Violation& violation, const sim::World& world,
     // An old entry may have been committed by an earlier leader, in a line that is missing.
     if (is_doubtful || violation.circumstance == Circumstance::OldTermCommit) return Evidence::Open;
     switch (violation.property) {
+        case Property::ElectionSafety: {
+            const bool is_hearsay = leads_by_hearsay(world, violation.node, violation.term) ||
+                                    leads_by_hearsay(world, violation.other, violation.term);
+            return is_hearsay ? Evidence::Open : Evidence::Conclusive;
+        }
+        case Property::ElectedByMajority:
+            return leads_by_hearsay(world, violation.node, violation.term) ? Evidence::Open : Evidence::Conclusive;
         case Property::LeaderCompleteness: return weigh_missing_entry(violation, reports);
         case Property::LeaderAppendOnly:
             // An entry of an earlier term may have been removed before the election, in a line that came late. That is

@@ -59,7 +59,8 @@ struct ImportedTimer {
 // A change to a process or to links: Kill, Restart, Pause, Resume, or an input that cuts or restores links.
 struct ImportedInput {
     Input input;
-    bool same_action = false; // see TimedInput
+    bool same_action = false;            // see TimedInput
+    std::optional<raft::Disk> disk = {}; // what a Kill leaves, if the trace says that some changes were not stored
 };
 
 struct ImportedEvent {

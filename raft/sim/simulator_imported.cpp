@@ -24,6 +24,27 @@ RecentElection votes_of(const raft::Node& before, const raft::Node& after) {
     return {after.votes_granted, after.votes_refused, decided_by};
 }
 
+// Returns whether the follower has lost an election of the newest term, and knows no leader.
+bool has_campaigned_in_vain(const World& world, NodeId node) {
+    using enum raft::NodeEventKind;
+    const ImportedTrace& trace = *world.config.imported;
+    const raft::Term term = world.servers[node].node.current_term;
+    if (world.servers[node].node.leader != raft::kNobody) return false;
+    for (auto event = std::make_reverse_iterator(first_pending_event(world)); event != trace.events.rend(); ++event) {
+        const auto* step = std::get_if<ImportedStep>(&event->payload);
+        if (step == nullptr) continue;
+        const raft::Node& state = trace.states[step->state_index];
+        if (state.current_term > term) return false;
+        if (event->node != node) continue;
+        if (state.current_term < term) return false;
+        for (const ImportedStep::ReportedEvent& reported : step->node_events) {
+            if (reported.event.kind == StartsElection || reported.event.kind == RequestsPreVotes) return true;
+        }
+        if (state.role == raft::Role::Leader) return false;
+    }
+    return false;
+}
+
 } // namespace
 
 bool operator==(const SharedTrace& a, const SharedTrace& b) {
@@ -64,8 +85,8 @@ std::optional<raft::NodeEvent> reported_refusal(const World& world, NodeId voter
     const auto& events = world.config.imported->events;
     const raft::Node& candidate_state = world.servers[candidate].node;
     const bool knows_candidate_term = Capabilities(world).knows_term(candidate);
-    if (knows_candidate_term && candidate_state.role == raft::Role::Follower && !is_pre_candidate(candidate_state))
-        return std::nullopt;
+    const bool is_follower = candidate_state.role == raft::Role::Follower && !is_pre_candidate(candidate_state);
+    if (knows_candidate_term && is_follower && !has_campaigned_in_vain(world, candidate)) return std::nullopt;
     // Goes back from the present to the start of the candidate's election.
     for (auto event = std::make_reverse_iterator(first_pending_event(world)); event != events.rend(); ++event) {
         const auto* step = std::get_if<ImportedStep>(&event->payload);
@@ -96,7 +117,7 @@ void Simulator::replay_imported(Time until) {
     world_.now = until;
 }
 
-// All persistent state is assumed to be on disk. If a crash loses some of it, the node's later reports show that.
+// All persistent state is assumed to be on disk. If a crash loses some of it, the crash or a later report says so.
 void Simulator::apply_imported(NodeId id, const ImportedStep& step) {
     Server& server = world_.servers[id];
     const raft::Node& after = world_.config.imported->states[step.state_index];
@@ -165,6 +186,7 @@ void Simulator::apply_imported(NodeId node, const ImportedInput& imported) {
         }
     } else if (std::holds_alternative<Kill>(input)) {
         world_.servers[node].silent = false;
+        if (imported.disk) world_.servers[node].disk = *imported.disk;
         stop(node);
     } else if (std::holds_alternative<Restart>(input)) {
         world_.servers[node].silent = false;

@@ -196,8 +196,8 @@ class DslogsConverter {
                 ++about_timers;
             }
         }
-        note_doubts(understood, about_timers, lines.size());
         note_rival_leaders();
+        note_doubts(understood, about_timers, lines.size(), lines.size() + test.other_lines);
         note_chosen_test(test, tests.size());
         result_.note_skipped_lines(lines.size() - understood + test.other_lines);
         if (term_only_lines_ > 0) {
@@ -213,11 +213,11 @@ class DslogsConverter {
   private:
     // Decides what may be judged. A skipped line could explain what looks like a violation in the others. Skipped
     // lines about timers do not count: they change no state, and are often the bulk of a log.
-    void note_doubts(std::size_t understood, std::size_t about_timers, std::size_t total) {
+    void note_doubts(std::size_t understood, std::size_t about_timers, std::size_t by_servers, std::size_t total) {
         const std::string advice =
             ", so the picture may be wrong and no property is judged; the recipe for the MIT labs in docs/your-raft.md "
             "writes a complete trace";
-        const bool is_mostly_skipped = 2 * understood < total - about_timers;
+        const bool is_mostly_skipped = 2 * understood < by_servers - about_timers;
         if (is_mostly_skipped) {
             const std::vector counts{std::to_string(understood), std::to_string(total)};
             result_.add_note({"mostly_skipped",

@@ -113,6 +113,7 @@ bool consume_placeholder(std::string_view& text, char placeholder, EtcdServerLin
         case 'w':
             line.is_from_leader =
                 text.starts_with("MsgHeartbeat ") || text.starts_with("MsgApp ") || text.starts_with("MsgSnap ");
+            line.is_reply = text.substr(0, text.find(' ')).ends_with("Resp");
             return consume_prefix(text, text.substr(0, text.find(' ')));
         case 'v': line.is_pre_vote = consume_prefix(text, "Pre"); return consume_prefix(text, "Vote");
         default: return consume_number(text, ignored, 16); // %x
@@ -166,7 +167,7 @@ std::optional<DateTime> time_in(std::string_view line) {
     std::optional<DateTime> first_without_fraction;
     for (std::size_t at = 0; at < line.size(); ++at) {
         auto date = read_date_time(line.substr(at));
-        if (!date && at == 0) date = read_syslog_time(line);
+        if (!date && !first_without_fraction) date = read_syslog_time(line.substr(at));
         if (!date) continue;
         const std::string_view date_text = line.substr(at, line.size() - date->rest.size() - at);
         if (date_text.find_first_of(".,") != kNowhere) return date;

@@ -62,6 +62,7 @@ struct EtcdServerLine {
     std::string vote;            // "0": nobody
     sim::Time zone = 0;          // how far the clock was ahead of UTC
     bool is_from_leader = false; // HearsHigherTerm: only a leader sends such a message
+    bool is_reply = false;       // HearsHigherTerm: the message is a response, which any member may send
 
     friend bool operator==(const EtcdServerLine&, const EtcdServerLine&) = default;
 };

@@ -87,6 +87,26 @@ std::vector<Record> merged_lines(const detail::MemberLogs& logs) {
     return records;
 }
 
+// In old versions of etcd, a member that gets a response with a higher term takes its sender for the leader. If some
+// line names another leader for that term, the guess was wrong, and its line reports only the term.
+void discard_guessed_leaders(std::vector<Record>& records) {
+    std::map<raft::Term, std::set<std::string>> leaders;
+    std::map<std::string, std::string> responders; // by member: whose response has just raised its term
+    std::vector<EtcdServerLine*> guesses;
+    for (Record& record : records) {
+        EtcdServerLine& line = record.line;
+        if (line.kind == Kind::BecomesLeader) leaders[line.term].insert(line.node);
+        if (line.kind == Kind::KnowsLeader) {
+            leaders[line.term].insert(line.peer);
+            if (responders[line.node] == line.peer) guesses.push_back(&line);
+        }
+        if (line.kind != Kind::BecomesFollower) responders[line.node] = line.is_reply ? line.peer : "";
+    }
+    for (EtcdServerLine* guess : guesses) {
+        if (leaders[guess->term].size() > 1) guess->kind = Kind::IsInTerm;
+    }
+}
+
 // --- Events ---
 
 Json reason(Rule rule, bool held, const Json& facts = Json::object()) {
@@ -121,6 +141,7 @@ class ServerLogConverter {
                               "a run lasts at most " + seconds + " s, so the older lines are left out: " + count,
                               {seconds, count}});
         }
+        discard_guessed_leaders(records);
         choose_names(records, logs.process_lines);
         Json head{{"event", "cluster"}, {"nodes", names_}, {"at", 0}};
         if (const std::vector<std::string> voters = initial_voters(records); !voters.empty()) {

@@ -159,5 +159,26 @@ raft::Index infer_snapshot_index(const Field& list, const raft::Log& old_log, ra
     return is_only_snapshot ? commit : old_snapshot_index;
 }
 
+raft::Index find_surviving_snapshot(const Field& list, bool has_dummy, const raft::Log& old_log,
+                                    raft::Index snapshot_index, WorkBudget& budget) {
+    const std::size_t count = list_size(list, "a list of entries, or the index of the last one");
+    std::vector<raft::Entry> entries;
+    for (std::size_t i = has_dummy ? 1 : 0; i < count && !list.problem().found(); ++i)
+        entries.push_back(read_trace_entry(list.element(i)));
+    const auto agrees_after = [&](raft::Index index) {
+        for (std::size_t i = 0; i < entries.size() && index + i < old_log.last_index(); ++i) {
+            if (!budget.charge_visit(1, list) || !raft::may_be_same(old_log.at(index + i + 1), entries[i]))
+                return false;
+        }
+        return true;
+    };
+    if (agrees_after(snapshot_index)) return snapshot_index;
+    // A known entry must confirm the earlier index, because unknown ones agree with anything.
+    for (raft::Index index = snapshot_index; index > 0 && index + entries.size() > snapshot_index; --index) {
+        if (old_log.term_at(index) != 0 && agrees_after(index - 1)) return index - 1;
+    }
+    return snapshot_index;
+}
+
 RAFTARIUM_ABI_END
 } // namespace file

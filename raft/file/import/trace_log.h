@@ -60,5 +60,11 @@ void apply_snapshot(raft::Index last, raft::Index committed, raft::Log& log, con
 raft::Index infer_snapshot_index(const Field& list, const raft::Log& old_log, raft::Index old_snapshot_index,
                                  raft::Index commit, WorkBudget& budget);
 
+// Returns the index of the snapshot with which a node has restarted, given the first log that it lists afterwards. That
+// is `snapshot_index`, unless the list contradicts `old_log` there and agrees with it at an earlier index. With
+// `has_dummy`, the list's first element stands for the snapshot.
+raft::Index find_surviving_snapshot(const Field& list, bool has_dummy, const raft::Log& old_log,
+                                    raft::Index snapshot_index, WorkBudget& budget);
+
 RAFTARIUM_ABI_END
 } // namespace file

@@ -232,7 +232,9 @@ raft::Message TraceMessages::read_message(const Fields& line, raft::NodeId from,
     message.body = read_type(line["type"]);
     if (line.as_field().problem().found()) return message;
     bool is_complete = true;
-    std::visit([&](auto& body) { read_body(line, sender.log, body, cluster, is_complete); }, message.body);
+    std::visit(
+        [&](auto& body) { read_body(line, nodes[from].log_as_leader_of(message.term), body, cluster, is_complete); },
+        message.body);
     is_complete_.back() = is_complete;
     return message;
 }

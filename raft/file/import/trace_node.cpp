@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "raft/core/foreign_command.h"
+#include "raft/file/import/inferred_events.h"
 #include "raft/file/import/trace_log.h"
 #include "raft/sim/disk_check.h"
 
@@ -15,121 +16,6 @@ namespace {
 using raft::NodeEventKind;
 using enum raft::NodeEventKind;
 using Info = raft::NodeEventInfo;
-
-// --- Events inferred from successive states ---
-
-class StateDiff {
-  public:
-    StateDiff(const raft::Node& before, const raft::Node& after,
-              std::vector<sim::ImportedStep::ReportedEvent>& node_events)
-        : before_(before), after_(after), node_events_(node_events) {}
-
-    void compare_roles() {
-        const bool new_term = before_.current_term != after_.current_term;
-        const bool new_role = before_.role != after_.role;
-        if (after_.role == raft::Role::Follower) {
-            if (new_term) add(NodeEventKind::AdoptsTerm);
-            if (new_role) add(NodeEventKind::StepsDown);
-        } else if (new_term || new_role) {
-            const bool is_leader = after_.role == raft::Role::Leader;
-            add(is_leader ? NodeEventKind::BecomesLeader : NodeEventKind::StartsElection);
-        }
-    }
-
-    void compare_votes() {
-        const bool same_term = before_.current_term == after_.current_term;
-        const bool same_vote = before_.voted_for == after_.voted_for && same_term;
-        if (!same_vote && same_term && after_.voted_for == raft::kNobody)
-            add(NodeEventKind::ErasesVote).peer = before_.voted_for;
-        const bool votes_for_peer = after_.voted_for < raft::kMaxNodes && after_.voted_for != after_.id;
-        if (!same_vote && votes_for_peer) {
-            add(NodeEventKind::GrantsVote).peer = after_.voted_for;
-        }
-        for (raft::NodeId peer = 0; peer < after_.options.nodes; ++peer) {
-            if (peer == after_.id) continue;
-            const bool granted = after_.votes_granted.contains(peer) && !before_.votes_granted.contains(peer);
-            const bool refused = after_.votes_refused.contains(peer) && !before_.votes_refused.contains(peer);
-            if (granted) add(NodeEventKind::CountsVote).peer = peer;
-            if (refused) add(NodeEventKind::CountsRefusal).peer = peer;
-        }
-    }
-
-    // An entry does not count as changed just because more is known about it now.
-    void compare_logs() {
-        const raft::Log& before = before_.log;
-        const raft::Log& after = after_.log;
-        const raft::Index common_last = std::min(before.last_index(), after.last_index());
-        raft::Index first = raft::first_difference(before, after);
-        while (first <= common_last && raft::may_be_same(before.at(first), after.at(first)))
-            ++first;
-        if (first <= before.last_index()) add(NodeEventKind::RemovesConflict).index = first;
-        // A leader creates entries only in its own term. So when the trace first reports its log, the entries of older
-        // terms were already there.
-        const auto is_older = [&](raft::Term term) { return term != 0 && term < after_.current_term; };
-        const bool had_older_entries = before.last_index() == 0 && before_.role == raft::Role::Leader;
-        while (had_older_entries && first <= after.last_index() && is_older(after.term_at(first)))
-            ++first;
-        if (first > after.last_index()) return;
-        // A leader appends requests one at a time, but a large batch is reported as a single event.
-        constexpr raft::Index kMaxSingleAppends = 10;
-        const bool one_by_one = after_.role == raft::Role::Leader && after.last_index() - first < kMaxSingleAppends;
-        if (!one_by_one) return add_entries(NodeEventKind::AppendsEntries, first, after.last_index());
-        for (raft::Index index = first; index <= after.last_index(); ++index) {
-            raft::NodeEvent& append = add(NodeEventKind::AppendsRequest);
-            append.index = index;
-            append.entry = after.at(index);
-        }
-    }
-
-    void compare_members() {
-        if (before_.configuration == after_.configuration) return;
-        add(NodeEventKind::UsesMembers).entry = {after_.current_term, command_of(after_.configuration)};
-    }
-
-    void compare_progress() {
-        for (raft::NodeId peer = 0; peer < after_.options.nodes; ++peer) {
-            if (peer == after_.id || after_.match_index[peer] <= before_.match_index[peer]) continue;
-            raft::NodeEvent& advance = add(NodeEventKind::MatchAdvances);
-            advance.peer = peer;
-            advance.index = after_.match_index[peer];
-        }
-        // A commit index that goes back is an event too, so that it is seen and checked.
-        if (after_.commit_index == before_.commit_index) return;
-        const bool is_leader = after_.role == raft::Role::Leader;
-        add_entries(is_leader ? NodeEventKind::Commits : NodeEventKind::LearnsCommit,
-                    std::min(before_.commit_index + 1, after_.commit_index), after_.commit_index);
-    }
-
-  private:
-    raft::NodeEvent& add(NodeEventKind kind) {
-        return node_events_
-            .emplace_back(sim::ImportedStep::ReportedEvent{raft::NodeEvent(kind, after_.current_term, {}), false})
-            .event;
-    }
-
-    void add_entries(NodeEventKind kind, raft::Index first, raft::Index last) {
-        raft::NodeEvent& node_event = add(kind);
-        node_event.peer = after_.leader == after_.id ? raft::kNobody : after_.leader;
-        node_event.first = first;
-        node_event.index = last;
-    }
-
-    const raft::Node& before_;
-    const raft::Node& after_;
-    std::vector<sim::ImportedStep::ReportedEvent>& node_events_;
-};
-
-// Appends the events that explain the change from `before` to `after`, in the order in which Raft performs them. The
-// events carry no reasons.
-void infer_node_events(const raft::Node& before, const raft::Node& after,
-                       std::vector<sim::ImportedStep::ReportedEvent>& node_events) {
-    StateDiff diff(before, after, node_events);
-    diff.compare_roles();
-    diff.compare_votes();
-    diff.compare_members();
-    diff.compare_logs();
-    diff.compare_progress();
-}
 
 // --- Fields of a line ---
 
@@ -188,7 +74,36 @@ void TraceNode::reset_volatile_state() {
     const raft::Configuration configuration = node_.configuration;
     node_ = raft::start_from({node_.current_term, node_.voted_for, node_.log, node_.snapshot}, node_.id, node_.options);
     node_.configuration = configuration;
-    has_restarted_ = true;
+    is_commit_assumed_ = is_applied_assumed_ = true;
+    has_listed_log_ = false;
+}
+
+void TraceNode::read_disk_write(const Fields& line, const TraceNames& names) {
+    if (!line["term"].present() || !line["voted_for"].present()) return;
+    stored_term_ = line["term"].unsigned_integer(0, sim::kMaxTerm);
+    stored_vote_ = names.node_or_nobody(line["voted_for"]);
+}
+
+void TraceNode::undo_unstored(const Field& undone, TraceCluster& cluster) {
+    const Fields lost(undone);
+    if (lost["term"].present()) {
+        node_.current_term = stored_term_;
+        node_.voted_for = stored_vote_;
+    } else if (lost["voted_for"].present()) {
+        node_.voted_for = raft::kNobody;
+    }
+    if (lost["entries_from"].present()) {
+        const raft::Index first = lost["entries_from"].unsigned_integer(1, sim::kMaxTerm);
+        if (undone.problem().found()) return;
+        if (first <= node_.log.last_index()) node_.log.remove_from(first);
+        if (first <= snapshot_index_) revert_snapshot(0, undone, cluster);
+    }
+    if (lost["back_to"].present()) fill_up_to(read_index(lost["back_to"]), node_.log, undone, cluster.budget);
+}
+
+const raft::Log& TraceNode::log_as_leader_of(raft::Term term) const {
+    const auto found = leader_logs_.find(term);
+    return found == leader_logs_.end() ? node_.log : found->second;
 }
 
 void TraceNode::become(raft::Role role) {
@@ -255,6 +170,7 @@ std::vector<sim::ImportedStep::ReportedEvent> TraceNode::apply_line(const Fields
     std::vector<sim::ImportedStep::ReportedEvent> node_events;
     // Events are inferred from how `node_` differs from `before`. A change that needs no such event is made to both.
     raft::Node before = node_;
+    const bool was_commit_assumed = is_commit_assumed_;
     read_term(line, kind);
     if (kind) {
         // If the reported event does not begin a term, a change of the term needs an event of its own.
@@ -266,7 +182,10 @@ std::vector<sim::ImportedStep::ReportedEvent> TraceNode::apply_line(const Fields
         before = node_;
     }
     const raft::Index old_snapshot_index = snapshot_index_;
-    if (line["snapshot"].present()) compact_up_to(read_index(line["snapshot"]), line["snapshot"], cluster);
+    if (const Field snapshot = line["snapshot"]; snapshot.present()) {
+        revert_snapshot(read_index(snapshot), snapshot, cluster);
+        compact_up_to(read_index(snapshot), snapshot, cluster);
+    }
     read_state(line, cluster);
     if (line.as_field().problem().found()) return {};
     const raft::Index members_index =
@@ -276,10 +195,13 @@ std::vector<sim::ImportedStep::ReportedEvent> TraceNode::apply_line(const Fields
         before.configuration = node_.configuration = configuration_of(node_.log.at(members_index).command);
         node_.configuration_index = members_index;
     }
-    // A restart sets the commit index to the snapshot's index. The traced process may start with a lower one, which
-    // must not count as a decrease.
-    if (has_restarted_) before.commit_index = std::min(before.commit_index, node_.commit_index);
-    has_restarted_ = false;
+    // A commit index below an assumed one has not decreased.
+    if (was_commit_assumed) before.commit_index = std::min(before.commit_index, node_.commit_index);
+    if (node_.role == raft::Role::Leader) leader_logs_[node_.current_term] = node_.log;
+    if (!line["waits_for_disk"].present()) {
+        stored_term_ = node_.current_term;
+        stored_vote_ = node_.voted_for;
+    }
     const bool event_changes_log = kind == AppendsEntries || kind == AppendsRequest || kind == RemovesConflict;
     if (event_changes_log) before.log = node_.log;
     if (snapshot_index_ > old_snapshot_index) {
@@ -360,11 +282,15 @@ void TraceNode::apply_event(const Fields& line, raft::NodeEvent& node_event, con
             break;
         case Commits:
         case LearnsCommit:
-            if (node_event.first == 0) node_event.first = std::min(node_.commit_index + 1, node_event.index);
+            if (node_event.first == 0) {
+                node_event.first = std::min(node_.commit_index + 1, node_event.index);
+            } else {
+                lower_assumed_indexes(node_event.first - 1, line["first"], cluster);
+            }
             commit(node_event.index, line["index"], cluster);
             break;
         case Applies:
-            apply_up_to(node_event.index, line["index"], cluster);
+            read_applied(node_event.index, line["index"], cluster);
             if (node_event.index >= 1 && node_event.index <= node_.log.last_index())
                 node_event.entry = node_.log.at(node_event.index);
             node_event.result = node_.machine.value;
@@ -403,7 +329,8 @@ void TraceNode::apply_log_event(const Fields& line, raft::NodeEvent& node_event,
     if (node_event.first == 0) node_event.first = std::min(log.last_index() + 1, node_event.index);
     if (line["log"].present()) return; // the line lists the entries itself
     // Otherwise take the entries from the last message delivered to the node, or else from the peer's log.
-    const raft::Log* const peer_log = node_event.peer < nodes.size() ? &nodes[node_event.peer].node().log : nullptr;
+    const raft::Log* const peer_log =
+        node_event.peer < nodes.size() ? &nodes[node_event.peer].log_as_leader_of(node_event.term) : nullptr;
     const raft::LogSlice& received = received_.entries;
     const raft::Index received_end = received_.from == node_event.peer ? received_.first + received.size() : 0;
     fill_up_to(node_event.first - 1, log, index_field, cluster.budget);
@@ -440,7 +367,7 @@ void TraceNode::read_state(const Fields& line, TraceCluster& cluster) {
     if (line["log"].present()) read_log(line, cluster);
     read_peer_state(line, cluster);
     if (line["commit"].present()) commit(read_index(line["commit"]), line["commit"], cluster);
-    if (line["applied"].present()) apply_up_to(read_index(line["applied"]), line["applied"], cluster);
+    if (line["applied"].present()) read_applied(read_index(line["applied"]), line["applied"], cluster);
     if (!line["value"].present()) return;
     node_.machine.value = read_value(line["value"]);
     mark_reported(sim::Detail::Value, cluster);
@@ -460,6 +387,13 @@ void TraceNode::read_members(const Fields& line, const TraceNames& names) {
 void TraceNode::read_log(const Fields& line, TraceCluster& cluster) {
     cluster.nodes_with_log.insert(node_.id);
     const Field list = line["log"];
+    // A logger may omit the key "snapshot" if there is none, so the first log after a crash may show its loss.
+    if (!std::exchange(has_listed_log_, true) && !line["snapshot"].present() && !number_in(*list.value()) &&
+        (!line["first"].present() || read_index(line["first"]) == 0)) {
+        const bool has_dummy = line["first"].present();
+        revert_snapshot(find_surviving_snapshot(list, has_dummy, node_.log, snapshot_index_, cluster.budget), list,
+                        cluster);
+    }
     raft::Index first = line["first"].present() ? read_index(line["first"]) : snapshot_index_ + 1;
     const bool is_number = number_in(*list.value()).has_value();
     const bool starts_with_dummy_entry = first == 0 && !is_number; // it stands for the snapshot's last entry
@@ -484,10 +418,29 @@ void TraceNode::compact_up_to(raft::Index index, const Field& field, TraceCluste
     if (!field.problem().found()) node_.snapshot = raft::Snapshot(node_.log, index, node_.machine);
 }
 
+// Returns to an older snapshot, or with index 0 to none. The log keeps the entries that the newer one covered.
+void TraceNode::revert_snapshot(raft::Index index, const Field& field, TraceCluster& cluster) {
+    if (index >= snapshot_index_) return;
+    snapshot_index_ = index;
+    lower_assumed_indexes(index, field, cluster);
+    const bool has_snapshot = index > 0 && index <= node_.log.last_index();
+    node_.snapshot = has_snapshot ? raft::Snapshot(node_.log, index, node_.machine) : raft::Snapshot();
+}
+
+// The trace has shown that the node had committed no more than `index` when it restarted.
+void TraceNode::lower_assumed_indexes(raft::Index index, const Field& field, TraceCluster& cluster) {
+    if (is_commit_assumed_) node_.commit_index = std::min(node_.commit_index, index);
+    if (is_applied_assumed_ && index < node_.last_applied) apply_up_to(index, field, cluster);
+}
+
 // Up to the snapshot's last index, the node's log becomes the leader's.
 void TraceNode::install_snapshot(const raft::NodeEvent& node_event, const Field& index_field,
                                  const std::vector<TraceNode>& nodes, TraceCluster& cluster) {
-    const raft::Log* const peer_log = node_event.peer < nodes.size() ? &nodes[node_event.peer].node().log : nullptr;
+    const raft::Log* const peer_log =
+        node_event.peer < nodes.size() ? &nodes[node_event.peer].log_as_leader_of(node_event.term) : nullptr;
+    // A node needs no snapshot of what it has committed.
+    if (node_event.index > 0) lower_assumed_indexes(node_event.index - 1, index_field, cluster);
+    revert_snapshot(node_event.index, index_field, cluster);
     if (node_event.index > node_.commit_index && peer_log != nullptr && node_event.index <= peer_log->last_index())
         node_.log = *peer_log;
     if (node_event.index < node_.log.last_index()) node_.log.remove_from(node_event.index + 1);
@@ -531,11 +484,22 @@ void TraceNode::commit(raft::Index index, const Field& field, TraceCluster& clus
     assume_entries_up_to(index, field, cluster);
     if (field.problem().found()) return;
     mark_reported(sim::Detail::Commit, cluster);
+    if (is_commit_assumed_) lower_assumed_indexes(index, field, cluster);
+    is_commit_assumed_ = false;
     node_.commit_index = index;
     if (!cluster.reports_applied) apply_up_to(std::min(index, node_.log.last_index()), field, cluster);
 }
 
+void TraceNode::read_applied(raft::Index index, const Field& field, TraceCluster& cluster) {
+    apply_up_to(index, field, cluster);
+    is_applied_assumed_ = false;
+}
+
 void TraceNode::apply_up_to(raft::Index index, const Field& field, TraceCluster& cluster) {
+    if (is_applied_assumed_ && index < node_.last_applied) { // the state machine has applied too much
+        node_.machine = {};
+        node_.last_applied = 0;
+    }
     assume_entries_up_to(index, field, cluster);
     const raft::Index last = std::min(index, node_.log.last_index());
     // Entries that the trace never reported cannot affect the state machine, so skip them.

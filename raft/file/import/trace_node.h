@@ -2,6 +2,7 @@
 #pragma once
 
 #include <array>
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -57,6 +58,21 @@ class TraceNode {
     // Resets the node to its persistent state when its process stops or restarts.
     void reset_volatile_state();
 
+    // Reads a line which says that a slow disk has finished a write.
+    void read_disk_write(const Fields& line, const TraceNames& names);
+
+    // Takes back the changes that a crash lists under "undone", because they were not on the disk yet.
+    void undo_unstored(const Field& undone, TraceCluster& cluster);
+
+    // Returns the log from which the node's messages of this term took their entries. Such a message may leave, or be
+    // handled, after the node has lost its leadership and those entries.
+    const raft::Log& log_as_leader_of(raft::Term term) const;
+
+    // A restarted node is assumed to have committed and applied what its newest snapshot covers. But the crash may have
+    // lost that snapshot, so each assumption lasts only until the node reports the index.
+    bool is_commit_assumed() const { return is_commit_assumed_; }
+    bool is_applied_assumed() const { return is_applied_assumed_; }
+
   private:
     void mark_reported(sim::Detail detail, TraceCluster& cluster) const {
         cluster.details.at(static_cast<std::size_t>(detail)).insert(node_.id);
@@ -66,6 +82,9 @@ class TraceNode {
     // Reads the log, including its first index, which determines what the snapshot covers.
     void read_log(const Fields& line, TraceCluster& cluster);
     void compact_up_to(raft::Index index, const Field& field, TraceCluster& cluster);
+    void revert_snapshot(raft::Index index, const Field& field, TraceCluster& cluster);
+    void lower_assumed_indexes(raft::Index index, const Field& field, TraceCluster& cluster);
+    void read_applied(raft::Index index, const Field& field, TraceCluster& cluster);
     void install_snapshot(const raft::NodeEvent& node_event, const Field& index_field,
                           const std::vector<TraceNode>& nodes, TraceCluster& cluster);
     void become(raft::Role role);
@@ -82,8 +101,13 @@ class TraceNode {
 
     raft::Node node_;
     ReceivedEntries received_;
-    raft::Index snapshot_index_ = 0; // the last index in its snapshot
-    bool has_restarted_ = false;     // since its last line
+    raft::Index snapshot_index_ = 0;              // the last index in its snapshot
+    std::map<raft::Term, raft::Log> leader_logs_; // its last log in each term that it has led
+    raft::Term stored_term_ = 0;                  // as far as the trace tells which changes wait for the disk
+    raft::NodeId stored_vote_ = raft::kNobody;    // in that term
+    bool is_commit_assumed_ = false;
+    bool is_applied_assumed_ = false;
+    bool has_listed_log_ = true; // since its last restart
     bool votes_reported_ = false;
     bool vote_missing_ = false; // true if the vote is unreported in at least one term
 };

@@ -124,6 +124,13 @@ bool changes_log(std::optional<raft::NodeEventKind> kind) {
     return kind == AppendsRequest || kind == AppendsEntries || kind == RemovesConflict || kind == InstallsSnapshot;
 }
 
+// A line that gives the term of the entry which it applies shows that no change of that entry is still to be reported.
+bool confirms_log(std::optional<raft::NodeEventKind> kind, const Fields& line, const raft::Node& node) {
+    return kind == raft::NodeEventKind::Applies && line["entry_term"].present() &&
+           node.last_applied <= node.log.last_index() &&
+           number_in(*line["entry_term"].value()) == std::to_string(node.log.term_at(node.last_applied));
+}
+
 } // namespace
 
 sim::Time read_timestamp(const Field& field) {
@@ -200,6 +207,8 @@ void TraceReader::add(raft::NodeId node, const Fields& line, auto payload) {
 void TraceReader::read_line(const Fields& line) {
     const Field event = line["event"];
     const std::string kind = event.present() ? event.name("an event's name") : "state";
+    if (kind == sim::kDiskWritten && line["node"].present())
+        nodes_[cluster_.names.node(line["node"])].read_disk_write(line, cluster_.names);
     if (is_ignored_event(kind)) return;
     keys_.inspect(*line.as_field().value());
     advance_time(line["at"]);
@@ -239,7 +248,9 @@ void TraceReader::read_delivery_or_loss(const Fields& line, bool lost) {
     if (line.as_field().problem().found()) return;
     const auto* append = std::get_if<raft::AppendEntries>(&message.body);
     if (append != nullptr && !lost) {
-        nodes_[message.to].receive({message.from, append->prev_log_index + 1, append->entries});
+        const ReceivedEntries received{message.from, append->prev_log_index + 1, append->entries};
+        nodes_[message.to].receive(received);
+        if (!received.entries.empty()) deliveries_[event_count_ + 1] = received;
     }
     add(message.to, line, std::move(end));
 }
@@ -260,6 +271,12 @@ void TraceReader::add_input(const sim::Input& input, const Fields& line) {
         },
         input);
     const bool stops = std::holds_alternative<sim::Kill>(input);
+    sim::ImportedInput imported{input};
+    if (stops && line["undone"].present()) {
+        nodes_[node].undo_unstored(line["undone"], cluster_);
+        const raft::Node& stored = nodes_[node].node();
+        imported.disk = {stored.current_term, stored.voted_for, stored.log};
+    }
     if (stops || std::holds_alternative<sim::Restart>(input)) {
         nodes_[node].reset_volatile_state();
         stopped_.at(node) = stops;
@@ -268,7 +285,7 @@ void TraceReader::add_input(const sim::Input& input, const Fields& line) {
         trace_.complete_until.at(node) = stops ? sim::kNever : now_;
     }
     trace_.inputs.emplace_back(event_count_ + 1, input);
-    add(node, line, sim::ImportedInput{input});
+    add(node, line, std::move(imported));
 }
 
 void TraceReader::read_node_event(const std::string& kind, const Fields& line) {
@@ -286,13 +303,23 @@ void TraceReader::read_node_event(const std::string& kind, const Fields& line) {
     if (stopped_.at(id)) add_input(sim::Restart{id}, line);
     TraceNode& node = nodes_[id];
     const raft::Node before = node.node();
+    const bool was_commit_assumed = node.is_commit_assumed();
+    const bool was_applied_assumed = node.is_applied_assumed();
+    if (event_kind == raft::NodeEventKind::AppendsEntries) {
+        if (const auto delivery = deliveries_.find(cause_of(line)); delivery != deliveries_.end())
+            node.receive(delivery->second);
+    }
     std::vector<sim::ImportedStep::ReportedEvent> node_events = node.apply_line(line, event_kind, nodes_, cluster_);
+    if (was_commit_assumed && node.node().commit_index < before.commit_index)
+        correct_assumption(id, &raft::Node::commit_index);
+    if (was_applied_assumed && node.node().last_applied < before.last_applied)
+        correct_assumption(id, &raft::Node::last_applied);
     trace_.known_from.at(id) = std::min(trace_.known_from.at(id), now_);
     const std::uint64_t first_event = node_events.empty() ? 0 : event_count_ + 1; // events are numbered from 1
     mark_doubtful_order(id, line, first_event);
     if (line["term"].present()) trace_.term_known_from.at(id) = std::min(trace_.term_known_from.at(id), now_);
     trace_.complete_until.at(id) = std::max(trace_.complete_until.at(id), now_ - sim::kMaxClockSkew);
-    if (line["log"].present() || changes_log(event_kind)) {
+    if (line["log"].present() || changes_log(event_kind) || confirms_log(event_kind, line, node.node())) {
         const bool may_be_longer = event_kind == raft::NodeEventKind::InstallsSnapshot && !line["log"].present();
         trace_.log_reports.at(id).push_back({now_, node.node().current_term, node.node().role, node.node().log,
                                              first_event, std::exchange(restarted_.at(id), false), may_be_longer});
@@ -349,6 +376,21 @@ void TraceReader::set_silent(raft::NodeId node, bool is_silent, const Fields& li
     const raft::NodeEvent event(is_silent ? raft::NodeEventKind::FallsSilent : raft::NodeEventKind::IsHeardAgain,
                                 trace_.states.back().current_term, {});
     add(node, line, sim::ImportedStep{trace_.states.size() - 1, {{event}}});
+}
+
+// The node has reported a lower index than was assumed for it, so its states since its restart are lowered too.
+void TraceReader::correct_assumption(raft::NodeId node, raft::Index raft::Node::*index) {
+    for (auto event = trace_.events.rbegin(); event != trace_.events.rend(); ++event) {
+        if (event->node != node) continue;
+        const auto* input = std::get_if<sim::ImportedInput>(&event->payload);
+        if (input != nullptr && std::holds_alternative<sim::Restart>(input->input)) return;
+        auto* step = std::get_if<sim::ImportedStep>(&event->payload);
+        if (step == nullptr) continue;
+        raft::Node state = trace_.states[step->state_index]; // a step before the restart may share it
+        state.*index = std::min(state.*index, nodes_[node].node().*index);
+        step->state_index = trace_.states.size();
+        trace_.states.push_back(std::move(state));
+    }
 }
 
 // A leader appends entries only in its own term. So when the trace first reports its log, it has had all older entries

@@ -61,6 +61,7 @@ class TraceReader {
     void mark_doubtful_order(raft::NodeId node, const Fields& line, std::uint64_t first_event);
     void set_silent(raft::NodeId node, bool is_silent, const Fields& line);
     void add(raft::NodeId node, const Fields& line, auto payload);
+    void correct_assumption(raft::NodeId node, raft::Index raft::Node::*index);
     void backfill_first_log(const raft::Node& node);
     void add_step(raft::NodeId node, const Fields& line, std::vector<sim::ImportedStep::ReportedEvent> node_events);
     void guess_input_groups();
@@ -80,6 +81,7 @@ class TraceReader {
     std::array<bool, raft::kMaxNodes> restarted_{}; // since the node last reported its log
     raft::NodeSet inferred_nodes_;
     TraceMessages messages_;
+    std::map<std::uint64_t, ReceivedEntries> deliveries_; // by event number; a paused node handles them later
     KeyInspector keys_;
     sim::ImportedTrace trace_;
     std::optional<sim::Time> start_time_; // the start time on the trace's clock

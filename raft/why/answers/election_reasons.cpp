@@ -250,7 +250,8 @@ void Reasons::no_leader() {
     const raft::NodeSet unseen = unseen_members(world_);
     add({.kind = unseen.empty() ? Kind::NoCandidate : Kind::NoKnownCandidate});
     for (const sim::Server& other : world_.servers) {
-        for_each_node(unseen, [&](NodeId candidate) {
+        // A candidate of a trace may be unseen, or may have become a follower again after a majority refused it.
+        for_each_node(raft::NodeSet::first(world_.node_count()), [&](NodeId candidate) {
             const auto refusal = other.up ? refusal_of(world_, other.node.id, candidate) : std::nullopt;
             if (refusal) add(*refusal);
         });
@@ -310,6 +311,9 @@ void Reasons::not_leader(NodeId node) {
         add_election(*election);
     } else {
         add_timer(node);
+        for (NodeId voter = 0; voter < world_.node_count(); ++voter) {
+            if (const auto refusal = refusal_of(world_, voter, node)) add(*refusal);
+        }
     }
 }
 
