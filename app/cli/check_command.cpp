@@ -11,6 +11,7 @@
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
 #include "app/play/files/open_document.h"
+#include "app/system/os/system.h"
 #include "raft/core/join.h"
 #include "raft/file/text/typed_text.h"
 #include "raft/raftarium/checked_run.h"
@@ -37,15 +38,26 @@ raftarium::Properties required_properties(std::string_view list) {
     return ids;
 }
 
+// Returns the line with which the result begins for a person. A run that differs from its recording fails, but it was
+// judged in full.
+std::string plain_verdict(const raftarium::Verdict& verdict, const raftarium::CheckedRun& run,
+                          const std::string& name) {
+    if (verdict.outcome == raftarium::Verdict::Outcome::Violated) return "A violation was found in " + name + '.';
+    if (verdict.passed() || run.differs_at) return "No violation was found in " + name + '.';
+    return "There is too little data to judge " + name + '.';
+}
+
 int check_files(const CheckOptions& options) {
     const raftarium::Properties required = required_properties(options.required);
+    const bool is_terminal = os::is_terminal(os::Stream::Output);
+
     // Read all files first, so that a bad one is reported before any run is played.
     std::vector<file::Scenario> scenarios;
     for (const std::string& path : options.files) {
         show_reading(path);
         auto loaded = load_scenario(path, MisspeltKeys::Refuse);
         if (const auto* problem = std::get_if<file::Problem>(&loaded)) return report_bad_input(path, *problem);
-        report_notes(path, std::get<file::Scenario>(loaded).config);
+        if (!is_terminal) report_notes(path, std::get<file::Scenario>(loaded).config);
         scenarios.push_back(std::move(std::get<file::Scenario>(loaded)));
     }
 
@@ -62,7 +74,13 @@ int check_files(const CheckOptions& options) {
         };
         const auto run = raftarium::run_checked(scenarios[i], until, sim::Listener().with(&steps), watch);
         const raftarium::Verdict verdict = raftarium::judge_run(run, required);
-        text += fmt::format("{}: {}\n", file::printable(options.files[i], 200), verdict.text);
+        const std::string name = file::printable(options.files[i], 200);
+        if (is_terminal) {
+            code = print(fmt::format("{}\n  {}\n", plain_verdict(verdict, run, name), verdict.text), code);
+            report_notes(options.files[i], scenarios[i].config);
+        } else {
+            text += fmt::format("{}: {}\n", name, verdict.text);
+        }
         if (verdict.passed()) continue;
         code = kExitCheckFailed;
         if (!failure_of(run) && options.required == CheckOptions().required) {

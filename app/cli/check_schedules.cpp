@@ -28,12 +28,18 @@ file::Scenario scenario_of(std::uint64_t seed, const check::ShrinkResult& shrunk
             .until = shrunk.schedule.until};
 }
 
+// Returns the line with which the result begins for a person. A script gets none.
+std::string on_terminal(std::string_view verdict) {
+    return os::is_terminal(os::Stream::Output) ? std::string(verdict) + '\n' : "";
+}
+
 // Reports the failure, and writes the smallest run found that still shows it.
 int report_failure(const check::ScheduleSearch::Failure& failure, const std::optional<std::string>& out) {
     show_progress("shrinking");
     const check::ShrinkResult shrunk = *check::shrink(failure.schedule);
     const raft::Options& options = shrunk.schedule.config.options;
     std::string report =
+        on_terminal("A violation was found.") +
         fmt::format("schedule with seed {}: violated: {}\nminimized: {}, {}, violated: {}\n", failure.seed,
                     raftarium::describe(failure.finding), raft::pluralize(options.nodes, "node"),
                     raft::pluralize(shrunk.schedule.inputs.size(), "input"), raftarium::describe(shrunk.finding));
@@ -68,11 +74,13 @@ int check_schedules(const ScheduleOptions& options) {
         options.seed, options.schedules, disabled_rules,
         [&](std::uint64_t done) { show_progress("playing schedules", done, options.schedules); });
     if (search.failure) return report_failure(*search.failure, options.out);
-    return print(fmt::format("{} from seed {}: all {} properties held, no answer to a client was found inconsistent, "
-                             "every step passed its checks, and each cluster recovered after the faults, {}\n",
-                             raft::pluralize(options.schedules, "schedule"), options.seed, check::kPropertyIds.size(),
-                             raft::pluralize(search.events, "event")),
-                 kExitSuccess);
+    return print(
+        on_terminal("No violation was found.") +
+            fmt::format("{} from seed {}: all {} properties held, no answer to a client was found inconsistent, "
+                        "every step passed its checks, and each cluster recovered after the faults, {}\n",
+                        raft::pluralize(options.schedules, "schedule"), options.seed, check::kPropertyIds.size(),
+                        raft::pluralize(search.events, "event")),
+        kExitSuccess);
 }
 
 } // namespace app

@@ -1,5 +1,6 @@
 """A command that takes long shows its progress on a terminal and erases it; otherwise standard error stays empty.
-The command is kept waiting by an output that nobody reads, so nothing depends on the speed of the machine."""
+The command is kept waiting by an output that nobody reads, so nothing depends on the speed of the machine.
+On a terminal, `check` also begins with a plain verdict."""
 
 import os
 import pty
@@ -32,6 +33,16 @@ def visible_line(text):
     return line.strip()
 
 
+def begins_with_verdict(arguments, verdict):
+    """Returns whether only a terminal gets the verdict, before any note and with the same exit code."""
+    command = [sys.argv[1], "check", *arguments]
+    piped = subprocess.run(command, capture_output=True, check=False)
+    terminal, program_end = pty.openpty()
+    code = subprocess.call(command, stdout=program_end, stderr=program_end)
+    first_line = visible_line(read_terminal(terminal, rb"\n").split(b"\n")[0])
+    return first_line.startswith(verdict) and verdict not in piped.stdout and code == piped.returncode
+
+
 def main():
     try:
         terminal, program_end = pty.openpty()
@@ -51,6 +62,13 @@ def main():
         f"a pipe receives {errors!r}": errors == b"",
         "the line changes the result": events == piped_events and watched.returncode == piped.returncode == 0,
     }
+    for arguments, verdict in [
+        (["assets/counterexamples/vote_once_per_term.json"], b"A violation was found in"),
+        (["tests/file/traces/verdicts/lost-snapshot.jsonl"], b"No violation was found in"),
+        (["tests/file/traces/verdicts/pings.log"], b"There is too little data to judge"),
+        (["--schedules", "1"], b"No violation was found."),
+    ]:
+        checks[f"check {arguments} does not begin with {verdict!r}"] = begins_with_verdict(arguments, verdict)
     problems = [problem for problem, holds in checks.items() if not holds]
     print(*problems, sep="\n")
     return 1 if problems else 0
