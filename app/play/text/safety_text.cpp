@@ -178,6 +178,22 @@ std::string why_it_holds(Property property, const sim::World& world, const Win* 
     return text;
 }
 
+std::string_view missing_data_text(Property property, const Catalog& catalog) {
+    if (property == Property::ElectionSafety) return catalog.get("safety.not_told_leaders");
+    const bool needs_only_logs = property == Property::LeaderAppendOnly || property == Property::LogMatching;
+    return catalog.get(needs_only_logs ? "safety.not_told_logs" : "safety.not_told");
+}
+
+std::string_view unjudged_answers_text(const sim::World& world, const Catalog& catalog) {
+    const bool knows_clients = sim::Capabilities(world).knows_clients();
+    return catalog.get(knows_clients ? "safety.linearizable.undecided" : "safety.linearizable.not_told");
+}
+
+check::Status overall_status(const check::Verdict& verdict) {
+    if (verdict.is_broken()) return check::Status::Violated;
+    return std::ranges::any_of(verdict.unjudged, check::is_in_figure_3) ? check::Status::Unknown : check::Status::Holds;
+}
+
 // A trace may report only the term of an entry.
 std::string contradicting_entry_text(const raft::Entry& entry, const Catalog& catalog) {
     if (entry.command != raft::kUnknownEntry.command || entry.term == 0)

@@ -17,6 +17,15 @@ namespace app {
 std::string why_it_holds(check::Property property, const sim::World& world, const why::Win* win,
                          const render::Catalog& catalog);
 
+// Says what an imported trace lacks for checking the property.
+std::string_view missing_data_text(check::Property property, const render::Catalog& catalog);
+
+// Says why it is unknown whether the answers to the clients are linearizable.
+std::string_view unjudged_answers_text(const sim::World& world, const render::Catalog& catalog);
+
+// Returns Holds only if nothing breaks the run and all five properties of Figure 3 could be judged.
+check::Status overall_status(const check::Verdict& verdict);
+
 // The two facts that contradict each other.
 struct ContradictionText {
     std::string first;

@@ -6,7 +6,10 @@ namespace why {
 RAFTARIUM_ABI_BEGIN
 
 raft::Term later_term(const sim::World& world, raft::NodeId node) {
-    if (!world.config.options.is_correct_raft()) return 0;
+    using enum raft::Rule;
+    if (world.config.options.broken_rules().has_any(
+            {StepDownOnHigherTerm, AppendOnlyFromCurrentTerm, CountOnlyCurrentReplies, CommitOnlyOnMajority}))
+        return 0;
     const raft::Term term = world.servers[node].node.current_term;
     const raft::Configuration& configuration = world.servers[node].node.configuration;
     raft::Term highest = 0;

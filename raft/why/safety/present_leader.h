@@ -10,7 +10,7 @@ namespace why {
 RAFTARIUM_ABI_BEGIN
 
 // Returns the highest term among the node's members if so many are in later terms that it has no majority. Otherwise
-// returns 0, and also if a rule is disabled, because an old leader may then still commit.
+// returns 0, and also if a flaw may let an old leader still commit.
 raft::Term later_term(const sim::World& world, raft::NodeId node);
 
 // Returns the leader of the highest term, even if it is paused or that term is over. If a disabled rule lets several

@@ -12,6 +12,7 @@
 #include "raft/sim/choices.h"
 #include "raft/sim/logs.h"
 #include "raft/why/answers/present_reasons.h"
+#include "tests/app/statements/flaw_effects.h"
 #include "tests/why/answers/all_claims.h"
 
 namespace app_tests::statements {
@@ -58,7 +59,9 @@ struct Holds {
         }
         return leads(id) && is_newest &&
                (node(id).configuration.quorum(not_in_later_term).is_reached() ||
-                !world.config.options.is_correct_raft());
+                world.config.options.broken_rules().has_any(
+                    {raft::Rule::StepDownOnHigherTerm, raft::Rule::AppendOnlyFromCurrentTerm,
+                     raft::Rule::CountOnlyCurrentReplies, raft::Rule::CommitOnlyOnMajority}));
     }
 
     bool operator()(const why::Committed& claim) const {
@@ -356,9 +359,10 @@ const Registration kAnswers([](Registry& registry) {
         });
     registry.statement("ask.up_to_date.so_equal", [](const Phrase& said, const Context& context) {
         const auto& steps = context.moment.past().steps;
-        const bool has_disabled_rules = !context.world.config.options.disabled_rules.empty();
+        const bool may_differ =
+            may_replace_committed(context.world.config.options) && !context.world.config.options.disabled_rules.empty();
         return !holds(context, context.world) &&
-               (has_disabled_rules || std::ranges::any_of(steps, [&](const auto& step) {
+               (may_differ || std::ranges::any_of(steps, [&](const auto& step) {
                     return step->after().last_applied == context.world.committed.index &&
                            step->after().machine.value == context.world.servers[said.node("node")].node.machine.value;
                 }));

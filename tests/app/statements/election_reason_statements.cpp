@@ -3,6 +3,7 @@
 #include <stdexcept>
 #include <utility>
 
+#include "tests/app/statements/flaw_effects.h"
 #include "tests/app/statements/step_claim.h"
 
 namespace app_tests::statements {
@@ -353,7 +354,8 @@ void add_leader_reasons(Registry& registry) {
                  const raft::Index last = claim.number("last_index");
                  const raft::NodeId server = claim.said.node("server");
                  const raft::Disk& disk = claim.step.world.servers[server].disk;
-                 const bool may_have_lost_it = !claim.is_correct_raft() || disk.current_term > claim.after.current_term;
+                 const bool may_have_lost_it =
+                     may_count_missing_copy(claim.after.options) || disk.current_term > claim.after.current_term;
                  return last > 0 && last == claim.after.log.last_index() &&
                         claim.copies_counted(last).contains(server) &&
                         (may_have_lost_it || term_at(disk.log, last) == claim.after.log.last_term());

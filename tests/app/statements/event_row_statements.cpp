@@ -11,6 +11,7 @@
 #include "app/play/text/event_list_text.h"
 #include "raft/history/event_rows.h"
 #include "raft/sim/logs.h"
+#include "tests/app/statements/flaw_effects.h"
 #include "tests/app/statements/step_claim.h"
 
 namespace app_tests::statements {
@@ -287,10 +288,12 @@ void add_request_stories(Registry& registry) {
     using Append = const raft::NodeEvent&;
     add_entry_statement(registry, "line.committed",
                         [](const Phrase&, Append append, raft::NodeId, const Context& context) {
-                            // With a flaw, an entry may be committed more than once.
+                            // With these flaws, an entry may be committed more than once.
                             const auto at = context.detail<sim::Time>();
-                            const bool is_dated_late = context.moment.world().config.options.is_correct_raft() &&
-                                                       commits(context.moment.past(), append.entry, at - 1);
+                            const bool is_dated_late =
+                                !may_replace_committed(context.moment.world().config.options) &&
+                                !weakens_any(context.moment.world().config.options, {raft::Rule::AppendRequestOnce}) &&
+                                commits(context.moment.past(), append.entry, at - 1);
                             return commits(context.moment.past(), append.entry, at) && !is_dated_late;
                         });
     add_entry_statement(registry, "line.lost", [](const Phrase&, Append append, raft::NodeId, const Context& context) {

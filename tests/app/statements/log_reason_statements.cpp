@@ -5,6 +5,7 @@
 
 #include "raft/sim/capabilities.h"
 #include "raft/sim/lease.h"
+#include "tests/app/statements/flaw_effects.h"
 #include "tests/app/statements/step_claim.h"
 
 namespace app_tests::statements {
@@ -36,12 +37,12 @@ Index counted_entry(const StepClaim& claim) {
     return claim.said.has("index") ? claim.number("index") : claim.event.index;
 }
 
-// With all rules enabled, a counted copy is on the disk of each node that is still in the leader's term.
+// Unless a flaw prevents it, a counted copy is on the disk of each node that is still in the leader's term.
 bool counts_copies(const StepClaim& claim, Majority majority) {
     const Index index = counted_entry(claim);
     const raft::NodeSet counted = claim.copies_counted(index);
     for (const sim::Server& server : claim.step.world.servers) {
-        const bool must_have_it = claim.is_correct_raft() && counted.contains(server.node.id) &&
+        const bool must_have_it = !may_count_missing_copy(claim.after.options) && counted.contains(server.node.id) &&
                                   server.disk.current_term == claim.after.current_term;
         if (must_have_it && term_at(server.disk.log, index) != term_at(claim.after.log, index)) return false;
     }

@@ -64,10 +64,6 @@ const std::map<std::string, StoryPredicate>& predicates() {
          [](const Phrase& said, const Story& story) {
              return story.episode == Panics && said.node("node") == story.member;
          }},
-        {"safety.entries_lost.told",
-         [](const Phrase& said, const Story& story) {
-             return said.node("node") == story.member && said.number("index") == story.acknowledged;
-         }},
         {"trace.as_reported",
          [](const Phrase& said, const Story& story) {
              return story.episode == Follows && said.node("peer") == story.member;
@@ -130,7 +126,8 @@ void check_member_log(Moment& moment) {
             text += app::imported_violation_text(violation, catalog);
         // The predicates of the other phrases need a simulated run.
         for (const Phrase& phrase : phrases_in(text)) {
-            if (predicates().contains(phrase.key)) moment.check_frame(phrase, text, {.detail = story});
+            if (predicates().contains(phrase.key) || phrase.key == "safety.entries_lost.told")
+                moment.check_frame(phrase, text, {.detail = story});
         }
     }
 }
@@ -141,6 +138,15 @@ const Registration kMemberLog([](Registry& registry) {
             return is_true(said, context.detail<Story>());
         });
     }
+    // A fixed trace produces this one too (safety_runs.h).
+    registry.statement("safety.entries_lost.told", [](const Phrase& said, const Context& context) {
+        if (const Event* event = context.subject.event) {
+            return event->is(raft::NodeEventKind::HasLostEntries) && said.node("node") == event->node &&
+                   said.number("index") == event->as<Acted>()->event.index;
+        }
+        const auto& story = context.detail<Story>();
+        return said.node("node") == story.member && said.number("index") == story.acknowledged;
+    });
     registry.rare_in_one_form({"answer.may_lead_unseen", "answer.refusal_counted"});
     registry.labels({"safety.entries_lost", "trace.no_data", "trace.reported_brief"});
     registry.general_texts(

@@ -4,6 +4,7 @@
 #include <stdexcept>
 #include <string>
 
+#include "tests/app/statements/flaw_effects.h"
 #include "tests/app/statements/step_claim.h"
 
 namespace app_tests::statements {
@@ -59,11 +60,11 @@ bool appends_own_entry(const StepClaim& claim) {
            named_entry(claim).term == claim.after.current_term && claim.names(named_entry(claim).command);
 }
 
-// Raft's promise for a committed entry: unless a rule is disabled, the disks of a majority store it.
+// Raft's promise for a committed entry: unless a flaw prevents it, the disks of a majority store it.
 bool is_committed_now(const StepClaim& claim) {
     const Index index = claim.number("index");
     if (index <= claim.before.commit_index || index > claim.after.commit_index) return false;
-    if (!claim.is_correct_raft()) return true;
+    if (may_replace_committed(claim.after.options)) return true;
     raft::NodeSet holders;
     for (const sim::Server& server : claim.step.world.servers) {
         if (term_at(server.disk.log, index) == named_entry(claim).term) holders.insert(server.node.id);

@@ -6,6 +6,7 @@
 #include "app/play/text/unusual_settings_text.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
+#include "tests/app/statements/flaw_effects.h"
 #include "tests/app/statements/reason.h"
 
 namespace app_tests::statements::reasons {
@@ -404,7 +405,7 @@ void add_entries(Registry& registry) {
         return std::ranges::none_of(
                    r.world().servers,
                    [&](const sim::Server& server) { return server.up && has_committed(server.node); }) &&
-               !(r.world().config.options.is_correct_raft() && r.any_step(did_commit));
+               (may_replace_committed(r.world().config.options) || !r.any_step(did_commit));
     });
     add(registry, "known_committed",
         [](const Reason& r) { return r.state(r.one).commit_index >= r.asked().entry(r.world()).index; });

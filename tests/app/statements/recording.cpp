@@ -51,9 +51,14 @@ class Recorder final : public sim::StepObserver {
             nodes_.push_back(server.node);
     }
 
-    void fill(Event& event, const sim::World&, const sim::NodeActed& acted) {
+    void fill(Event& event, const sim::World& world, const sim::NodeActed& acted) {
         event.payload = Acted{acted.event, current_step()};
         event.world = std::shared_ptr<const sim::World>(step_, &step_->world);
+        if (!world.config.imported) return;
+        // A trace reports no steps, so each change of a node counts as one.
+        const raft::Node& node = world.servers[event.node].node;
+        *step_ = {.node = event.node, .before = std::exchange(nodes_[event.node], node), .world = world};
+        recording_.steps.push_back(std::exchange(step_, nullptr));
     }
 
     static void fill(Event& event, const sim::World& world, const sim::MessageEvent& message) {

@@ -11,6 +11,7 @@
 #include "raft/check/linearizability.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
+#include "tests/app/statements/safety_runs.h"
 #include "tests/app/statements/step_claim.h"
 
 namespace app_tests::statements {
@@ -20,35 +21,6 @@ using check::Property;
 using raft::Index;
 using raft::NodeEventKind;
 using raft::NodeSet;
-
-void check_safety_tab(Moment& moment) {
-    const render::Catalog& catalog = Moment::catalog();
-    app::SafetyCache cache;
-    const app::SafetyData& data = app::safety_data(cache, moment.session());
-    for (std::size_t i = 0; i < check::kFigure3PropertyCount; ++i) {
-        const auto property = static_cast<Property>(i);
-        if (const check::Violation* violation = moment.session().history().first_violation(property, moment.now())) {
-            const app::ContradictionText text = app::text_of(*violation, catalog);
-            moment.check(text.first + " " + text.second,
-                         {.event = &moment.past().event(violation->event), .detail = *violation});
-        } else {
-            moment.check(app::why_it_holds(property, moment.world(), data.win ? &*data.win : nullptr, catalog));
-        }
-    }
-    moment.check(app::text_of(data.clients, catalog));
-    if (const why::WrongAnswer* wrong = moment.session().wrong_answer(); wrong && wrong->answer.at <= moment.now()) {
-        const app::ContradictionText text = app::text_of(*wrong, catalog);
-        moment.check(text.first + text.second + app::name_of(*wrong, catalog));
-    }
-    if (!data.win || data.win->voters.empty()) return;
-    // The rows of the picture of two majorities.
-    moment.check(catalog.fill("safety.voted_for", {{"leader", app::node_name(data.win->leader, catalog)}}),
-                 {.detail = data.win->voters});
-    if (data.win->commit_index > 0) {
-        moment.check(catalog.fill("safety.had_entry", {{"index", std::to_string(data.win->commit_index)}}),
-                     {.detail = data.win->stored_on});
-    }
-}
 
 // --- Why a property holds ---
 
@@ -354,9 +326,7 @@ void add_wrong_answers(Registry& registry) {
                             });
                         });
     // The usual runs are too few for these.
-    registry.rare({"safety.linearizable.first", "safety.linearizable.second", "safety.linearizable.second.stale",
-                   "safety.linearizable.broken", "safety.not_linearizable", "safety.stale_read", "stage.wrong",
-                   "client.wrong", "event.wrong_answer*", "safety.linearizable.second.by_log"});
+    registry.rare({"stage.wrong", "client.wrong", "event.wrong_answer*"});
     registry.general_texts({"safety.linearizable.undecided", "safety.not_told_leaders"});
 }
 
@@ -391,11 +361,48 @@ const Registration kSafety([](Registry& registry) {
         registry.labels({"safety." + std::string(id)});
     for (std::size_t i = 0; i < check::kFigure3PropertyCount; ++i)
         registry.general_texts({"safety." + std::string(check::kPropertyIds[i]) + ".means"});
-    // Only imported traces have these.
-    registry.rare({"safety.see.not_told", "safety.not_told", "safety.not_told_logs", "safety.linearizable.not_told"});
-    // The usual runs are too few for these.
-    registry.rare({"safety.linearizable.misfit", "safety.see.elected"});
 });
 
 } // namespace
+
+void check_safety_tab(Moment& moment) {
+    const render::Catalog& catalog = Moment::catalog();
+    app::SafetyCache cache;
+    const app::SafetyData& data = app::safety_data(cache, moment.session());
+    const check::Verdict verdict = moment.session().history().verdict(moment.now());
+    if (app::overall_status(verdict) == check::Status::Holds) moment.check(catalog.get("safety.all_hold"));
+    if (verdict.linearizability == check::Status::Unknown)
+        moment.check(app::unjudged_answers_text(moment.world(), catalog));
+    for (const check::Violation& violation : verdict.breaches) {
+        if (check::is_in_figure_3(violation.property)) continue;
+        moment.check(app::imported_violation_text(violation, catalog),
+                     {.event = &moment.past().event(violation.event), .detail = violation});
+    }
+    for (std::size_t i = 0; i < check::kFigure3PropertyCount; ++i) {
+        const auto property = static_cast<Property>(i);
+        if (const check::Violation* violation = moment.session().history().first_violation(property, moment.now())) {
+            const app::ContradictionText text = app::text_of(*violation, catalog);
+            moment.check(text.first + " " + text.second,
+                         {.event = &moment.past().event(violation->event), .detail = *violation});
+        } else if (verdict.status_of(property) == check::Status::Unknown) {
+            moment.check(app::missing_data_text(property, catalog));
+        } else {
+            moment.check(app::why_it_holds(property, moment.world(), data.win ? &*data.win : nullptr, catalog));
+        }
+    }
+    moment.check(app::text_of(data.clients, catalog));
+    if (const why::WrongAnswer* wrong = moment.session().wrong_answer(); wrong && wrong->answer.at <= moment.now()) {
+        const app::ContradictionText text = app::text_of(*wrong, catalog);
+        moment.check(text.first + text.second + app::name_of(*wrong, catalog));
+    }
+    if (!data.win || data.win->voters.empty()) return;
+    // The rows of the picture of two majorities.
+    moment.check(catalog.fill("safety.voted_for", {{"leader", app::node_name(data.win->leader, catalog)}}),
+                 {.detail = data.win->voters});
+    if (data.win->commit_index > 0) {
+        moment.check(catalog.fill("safety.had_entry", {{"index", std::to_string(data.win->commit_index)}}),
+                     {.detail = data.win->stored_on});
+    }
+}
+
 } // namespace app_tests::statements

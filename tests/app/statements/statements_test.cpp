@@ -7,7 +7,7 @@
 
 #include "app/play/files/open_document.h"
 #include "app/play/lesson/counterexample.h"
-#include "tests/app/statements/statement.h"
+#include "tests/app/statements/safety_runs.h"
 #include "tests/source_folder.h"
 
 namespace app_tests::statements {
@@ -62,6 +62,7 @@ TEST(Statements, are_true_in_random_runs) {
         if (seed % kRunsPerCounterexample == 0)
             Moment(seed, counterexample_run(seed / kRunsPerCounterexample - 1), findings).check_all();
     }
+    check_safety_runs(findings);
     expect_none_false(findings);
     if (runs < kUsualRuns || first_seed() != 1) return; // only the first runs have all counterexamples and lessons
     for (const auto& [key, text] : marker_catalog().all()) {
@@ -74,6 +75,16 @@ TEST(Statements, are_true_in_random_runs) {
         } else if (runs > kUsualRuns) {
             std::cout << "no run produced the rare " << key << "\n";
         }
+    }
+}
+
+TEST(Statements, each_one_about_safety_is_true_in_a_fixed_run) {
+    FindingsByKey findings;
+    check_safety_runs(findings);
+    expect_none_false(findings);
+    for (const auto& [key, text] : marker_catalog().all()) {
+        if (!key.starts_with("safety.") || registry().find(key)->kind != Kind::Statement) continue;
+        EXPECT_TRUE(findings.contains(key)) << "no fixed run produced " << key;
     }
 }
 

@@ -72,7 +72,6 @@ struct StepClaim {
 
     const sim::Server& server() const { return step.world.servers[step.node]; }
     bool is_disabled(raft::Rule rule) const { return after.options.disabled_rules.contains(rule); }
-    bool is_correct_raft() const { return after.options.is_correct_raft(); }
     bool leads() const { return before.role == raft::Role::Leader || after.role == raft::Role::Leader; }
     bool starts_election() const {
         return after.current_term == before.current_term + 1 && after.voted_for == step.node;

@@ -164,11 +164,8 @@ void add_imported_violations(Registry& registry) {
         };
         return std::ranges::count_if(world.servers, has_it) < raft::majority_of(world.node_count());
     });
-    registry.rare({"safety.elected_by_majority.told", "safety.one_vote_per_term.told", "safety.vote_erased.told",
-                   "safety.terms_only_grow.told", "safety.node_in_order.told.*", "safety.stored_by_majority.told"});
 }
 
-// The window shows these without a function that returns them.
 void add_verdicts(Registry& registry) {
     for (const std::string_view id :
          {"election_safety", "leader_append_only", "log_matching", "leader_completeness", "state_machine_safety",
@@ -181,7 +178,6 @@ void add_verdicts(Registry& registry) {
                                            return check::id_of(*violation) == id && violation->at <= context.world.now;
                                        });
         });
-        registry.rare({key});
     }
     registry.statement("safety.all_hold", [](const Phrase&, const Context& context) {
         return std::ranges::none_of(
@@ -190,18 +186,12 @@ void add_verdicts(Registry& registry) {
                        violation->at <= context.world.now;
             });
     });
-    registry.rare({"safety.all_hold"});
 }
 
 const Registration kViolations([](Registry& registry) {
     add_contradictions(registry);
     add_imported_violations(registry);
     add_verdicts(registry);
-    // The usual runs are too few for these.
-    registry.rare({"safety.election_safety.first", "safety.election_safety.second", "safety.leader_append_only.first",
-                   "safety.leader_append_only.second", "safety.leader_append_only.second.nothing",
-                   "safety.leader_completeness.first.nobody", "safety.leader_completeness.second",
-                   "safety.log_matching.second.before", "safety.state_machine_safety.first.nobody"});
 });
 
 } // namespace

@@ -27,13 +27,12 @@ render::Color color_of(const Style& style, check::Status status) {
 void safety_summary(const Style& style, const RunContext& context, ImVec2 size, Actions& actions) {
     using enum check::Status;
     const check::Verdict verdict = context.session.history().verdict(context.session.now());
-    check::Status status = verdict.is_broken() ? Violated : Holds;
+    const check::Status status = overall_status(verdict);
     std::string name;
     for (std::size_t i = 0; i < check::kFigure3PropertyCount; ++i) {
         const auto property = static_cast<check::Property>(i);
         const bool is_first_violation = name.empty() && verdict.status_of(property) == Violated;
         if (is_first_violation) name = style.text("safety." + std::string(check::id_of(property)));
-        if (verdict.status_of(property) == Unknown && status == Holds) status = Unknown;
     }
     if (!name.empty()) {
         const std::string sentence = style.catalog.fill("stage.violated", {{"property", name}});

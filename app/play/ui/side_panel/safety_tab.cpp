@@ -115,7 +115,6 @@ void contradiction_view(const Style& style, const why::WrongAnswer& wrong, Actio
 // this guarantee.
 void linearizability_section(const Style& style, const RunContext& context, check::Status status, Actions& actions) {
     const why::ClientsVerdict& clients = context.data.safety->clients;
-    const bool knows_clients = sim::Capabilities(context.world).knows_clients();
     {
         const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
         const ImVec2 corner = ImGui::GetCursorScreenPos();
@@ -133,8 +132,7 @@ void linearizability_section(const Style& style, const RunContext& context, chec
     } else if (status == check::Status::Holds) {
         text_wrapped(text_of(clients, style.catalog), style.theme.text);
     } else {
-        const std::string_view key = knows_clients ? "safety.linearizable.undecided" : "safety.linearizable.not_told";
-        text_wrapped(style.text(key), style.theme.text);
+        text_wrapped(unjudged_answers_text(context.world, style.catalog), style.theme.text);
     }
     ImGui::Unindent(style.em * kIndent);
     ImGui::Dummy({0, style.em * 0.45F});
@@ -199,13 +197,6 @@ void other_violations(const Style& style, const RunContext& context, Actions& ac
     }
 }
 
-// Returns the key of the text that says what an imported trace lacks for checking the property.
-std::string_view unchecked_property_key(Property property) {
-    if (property == Property::ElectionSafety) return "safety.not_told_leaders";
-    if (property == Property::LeaderAppendOnly || property == Property::LogMatching) return "safety.not_told_logs";
-    return "safety.not_told";
-}
-
 // Draws one of the five properties of Figure 3.
 void property_section(const Style& style, const RunContext& context, const check::Verdict& verdict, Property property,
                       Actions& actions) {
@@ -224,7 +215,7 @@ void property_section(const Style& style, const RunContext& context, const check
         const TextStyle text_style(style, kSmall);
         const auto suspicion = std::ranges::find(verdict.suspicions, property, &check::Violation::property);
         if (suspicion == verdict.suspicions.end()) {
-            text_wrapped(style.text(unchecked_property_key(property)), style.theme.text);
+            text_wrapped(missing_data_text(property, style.catalog), style.theme.text);
         } else {
             text_wrapped(finding_text(*suspicion, /*is_proved=*/false, context.world, style.catalog), style.theme.text);
         }

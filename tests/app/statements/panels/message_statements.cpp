@@ -6,6 +6,7 @@
 #include "app/play/text/event_text.h"
 #include "raft/sim/choices.h"
 #include "render/stage/message_text.h"
+#include "tests/app/statements/flaw_effects.h"
 #include "tests/app/statements/panels/seen.h"
 
 namespace app_tests::statements::panels {
@@ -46,7 +47,7 @@ bool stores_up_to(const Seen& s, raft::Index index) {
     return when_sent(s, [&](const Step& step) {
         const raft::Node& node = step.after();
         const auto sent = raft::entries_sent_by(step.message.value().body);
-        const bool may_be_wrong = !node.options.is_correct_raft(); // the text quotes the sender
+        const bool may_be_wrong = may_acknowledge_wrongly(node.options); // the text quotes the sender
         if (may_be_wrong || !sent || index <= node.snapshot.last_index())
             return index <= node.log.last_index() || may_be_wrong;
         const raft::Term term = sent->entries.empty() ? sent->prev_term : sent->entries[sent->entries.size() - 1].term;

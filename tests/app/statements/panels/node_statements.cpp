@@ -12,6 +12,7 @@
 #include "render/format.h"
 #include "render/role_diagram.h"
 #include "render/stage_scene.h"
+#include "tests/app/statements/flaw_effects.h"
 #include "tests/app/statements/panels/seen.h"
 
 namespace app_tests::statements::panels {
@@ -213,7 +214,8 @@ void add_node_predicates(Registry& registry) {
              [](const Seen& s) {
                  if (s.place.index == 0) return s.value_is(s.node().machine.value);
                  return s.value_is(sim::snapshot_of(s.server()).machine().value) &&
-                        (!s.world.config.options.disabled_rules.empty() ||
+                        ((!s.world.config.options.disabled_rules.empty() &&
+                          may_replace_committed(s.world.config.options)) ||
                          s.value_is(value_after(sim::log_of(s.server()), snapshot_end(s))));
              }},
             {"facts.commit_index", [](const Seen& s) { return s.value_is(s.node().commit_index); }},
