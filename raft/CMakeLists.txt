@@ -10,7 +10,8 @@ raftarium_library(raft_sim SOURCES ${sim} LINKS raft_step_check)
 raftarium_library(raft_check SOURCES ${check} LINKS raft_sim)
 raftarium_library(raft_history SOURCES ${history} LINKS raft_check)
 raftarium_library(raft_why SOURCES ${why} LINKS raft_history)
-raftarium_library(raft_file SOURCES ${file} LINKS raft_sim nlohmann_json::nlohmann_json FAST ${file_text})
+raftarium_library(raft_file SOURCES ${file} LINKS raft_sim nlohmann_json::nlohmann_json
+  FAST ${file_text} file/scenario/fingerprint.cpp) # each autosave hashes all logs
 raftarium_library(raft_lesson SOURCES ${lesson} LINKS raft_file raft_why)
 raftarium_library(raft_lab SOURCES ${lab} LINKS raft_lesson)
 raftarium_library(raft_explore SOURCES ${explore} LINKS raft_lesson)

@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "raft/file/text/field.h"
+#include "raft/file/text/json_writer.h"
 #include "raft/file/text/typed_text.h"
 
 namespace app {
@@ -109,7 +110,7 @@ std::optional<std::variant<LecturePlan, file::Problem>> read_plan(std::string_vi
 }
 
 std::string write_plan(const LecturePlan& plan) {
-    using Json = nlohmann::ordered_json;
+    using file::Json;
     Json items = Json::array();
     for (const PlanItem& item : plan.items) {
         Json object = item.is_own() ? Json{{"title", item.title}, {"file", item.file}} : Json{{"item", item.key}};

@@ -93,6 +93,10 @@ void merge_entries(Node& node, const Message& message, const AppendEntries& requ
         next = std::min<std::size_t>(entries.size(), covered - request.prev_log_index);
         index += next;
     }
+    if (entries.size() > LogChunk::kEntries) [[unlikely]] {
+        next = std::max(next, count_shared_entries(node.log, request));
+        index = request.prev_log_index + 1 + next;
+    }
     for (auto entry = entries.without_first(next).begin();
          entry != entries.end() && index <= node.log.last_index() && node.log.term_at(index) == entry->term; ++entry) {
         ++next;
@@ -240,6 +244,28 @@ Applied apply_again(Node& node, const Entry& entry, Effects& out) {
 }
 
 } // namespace
+
+// Logs that share the memory of an entry also share all entries before it, so a binary search finds the last such
+// entry.
+std::size_t count_shared_entries(const Log& log, const AppendEntries& request) {
+    const Index previous = request.prev_log_index;
+    if (log.last_index() <= previous) return 0;
+    const auto shares_first = [&](std::size_t count) {
+        return &request.entries.entries()[count - 1] == &log.at(previous + count);
+    };
+    std::size_t at_least = 0;
+    std::size_t at_most = std::min<std::size_t>(request.entries.size(), log.last_index() - previous);
+    if (at_most == 0 || shares_first(at_most)) return at_most;
+    while (at_least < at_most) {
+        const std::size_t middle = at_most - (at_most - at_least) / 2;
+        if (shares_first(middle)) {
+            at_least = middle;
+        } else {
+            at_most = middle - 1;
+        }
+    }
+    return at_least;
+}
 
 NodeSet nodes_storing(const Node& leader, Index index) {
     NodeSet nodes;

@@ -51,5 +51,9 @@ void advance_commit_index(Node& node, Index first, Index last, Effects& out);
 // All Servers: applies the committed entries in log order.
 void apply_committed(Node& node, Effects& out);
 
+// Returns how many of the request's first entries share their memory with the log, and so need not be compared with
+// it. Each message that a paused follower missed repeats all earlier entries, so comparing would take quadratic time.
+std::size_t count_shared_entries(const Log& log, const AppendEntries& request);
+
 RAFTARIUM_ABI_END
 } // namespace raft

@@ -72,8 +72,14 @@ void History::discard_pages(const sim::InputSequence& inputs) {
 }
 
 std::uint64_t History::keyframe_spacing() const {
+    // Each keyframe copies the messages that paused nodes have not read, so evenly spaced ones would take quadratic
+    // memory.
+    std::uint64_t unread = 0;
+    for (const sim::Server& server : keyframes_.back()->start.world().servers)
+        unread += server.backlog.size();
+    const std::uint64_t spacing = std::max(kKeyframeSpacing, unread);
     const std::uint64_t events_before = keyframes_.back()->start.world().events;
-    return replay_inputs_ ? std::max(kKeyframeSpacing, events_before / kSparseKeyframes) : kKeyframeSpacing;
+    return replay_inputs_ ? std::max(spacing, events_before / kSparseKeyframes) : spacing;
 }
 
 void History::add_keyframe() {

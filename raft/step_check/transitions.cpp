@@ -4,6 +4,7 @@
 #include <cstdint>
 
 #include "raft/core/membership.h"
+#include "raft/core/replication.h"
 
 namespace step_check {
 RAFTARIUM_ABI_BEGIN
@@ -207,8 +208,9 @@ struct LogChange {
         const auto entries = request->entries.entries();
         const raft::Index end = request->prev_log_index + entries.size();
         if (first_changed <= request->prev_log_index || after().last_index() < end) return "entries are missing";
-        raft::Index index = request->prev_log_index;
-        for (const raft::Entry& entry : entries) {
+        const std::size_t shared = raft::count_shared_entries(after(), *request);
+        raft::Index index = request->prev_log_index + shared;
+        for (const raft::Entry& entry : entries.without_first(shared)) {
             if (after().at(++index) != entry) return "an entry differs from the leader's";
         }
         // Entries after those that the leader sent are removed only if there is a conflict.

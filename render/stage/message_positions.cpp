@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "raft/core/message.h"
+#include "render/burst_filter.h"
 #include "render/draw.h"
 #include "render/stage/message_paths.h"
 
@@ -204,7 +205,14 @@ class MessagePlacer {
           link_paths_(layout) {}
 
     std::vector<MessagePosition> place_all() {
-        const sim::MessagesInFlight& in_flight = world_.network.in_flight();
+        std::vector<const sim::InFlight*> in_flight;
+        BurstFilter bursts;
+        const auto is_drawn = [&](const sim::InFlight& sent) {
+            return bursts.passes(sent.message.from, sent.message.to, sent.sent);
+        };
+        for (const sim::InFlight* message : world_.network.in_flight()) {
+            if (is_drawn(*message)) in_flight.push_back(message);
+        }
         std::vector<WaitingMessage> waiting;
         for (const sim::InFlight* message : in_flight) {
             if (waits_for_delivery(*message)) waiting.push_back(as_waiting(*message));
@@ -223,7 +231,8 @@ class MessagePlacer {
             }
         }
         for (const sim::InFlight& message : world_.losses.messages) {
-            if (is_loss_visible(world_.losses, message, world_.now)) placed.push_back(place_just_lost(message));
+            if (is_loss_visible(world_.losses, message, world_.now) && is_drawn(message))
+                placed.push_back(place_just_lost(message));
         }
         return placed;
     }

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "raft/core/message.h"
+#include "render/burst_filter.h"
 #include "render/draw.h"
 #include "render/stage/role_style.h"
 #include "render/theme.h"
@@ -432,6 +433,7 @@ std::vector<Loss> draw_arrows(const TimelineCanvas& canvas) {
     }
     Rounds rounds(canvas);
     MessageTicks ticks(canvas);
+    BurstFilter bursts;
     std::vector<const MessageArrow*> highlighted;
     for (const MessageArrow& arrow : canvas.timeline.messages.arrows) {
         const bool fits = rounds.fits(arrow); // must also be called for messages before the visible part
@@ -441,6 +443,7 @@ std::vector<Loss> draw_arrows(const TimelineCanvas& canvas) {
             continue;
         }
         if (!canvas.filter.show_heartbeats && category_of(arrow) == MessageCategory::Heartbeat) continue;
+        if (!bursts.passes(arrow.from, arrow.to, arrow.sent)) continue;
         if (fits) {
             draw_arrow(canvas, arrow, style_of(arrow), losses);
         } else {

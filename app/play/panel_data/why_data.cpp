@@ -169,7 +169,8 @@ std::optional<Sentence> cached_newest_event(WhyCache& cache, const Session& sess
 // Returns nullopt if no trials can run: while time runs, and in an imported trace, which cannot be simulated further.
 std::optional<WhatIfTrials::Question> trial_question_of(const Session& session, const why::Claim& claim,
                                                         std::string_view language) {
-    if (session.playing() || !sim::Capabilities(session.world()).can_simulate()) return std::nullopt;
+    if (session.playing() || session.step() != nullptr || !sim::Capabilities(session.world()).can_simulate())
+        return std::nullopt;
     return WhatIfTrials::Question{.inputs_identity = session.identity(),
                                   .now = session.now(),
                                   .version = session.version(),
@@ -209,13 +210,19 @@ const WhyData& why_data(WhyCache& cache, const Session& session, const EventList
                .language = std::string(language)};
     if (sentence && !session.playing())
         key.effects_end = session.history().first_event_at(sentence->at + kEffectHorizon);
+    // The time changes in every frame of a step, but the explanation of an event does not depend on it.
+    WhyKey event_key = key;
+    if (sentence && event_key.now) event_key.now = sentence->at;
     return cache.data.get(std::move(key), [&] {
         WhyData result;
         if (has_question) {
             result.answer = answer_of(session, *view_state.question, cache.trials.answer(), catalog);
         } else {
             result.event = explain_idle_input(session, sentence, view_state.selected_node(), catalog);
-            if (!result.event && sentence) result.event = explain_event(session, *sentence, catalog);
+            if (!result.event && sentence) {
+                result.event =
+                    cache.explained_event.get(event_key, [&] { return explain_event(session, *sentence, catalog); });
+            }
         }
         for (const why::Claim& claim : why::false_claims(view_state.selected, world)) {
             if (claim != view_state.question)

@@ -120,6 +120,7 @@ struct NewestEventKey {
 struct WhyCache {
     Cached<NewestEventKey, std::optional<Sentence>> newest_event;
     Cached<MissingVotesKey, std::vector<ReasonText>> missing_votes;
+    Cached<WhyKey, ExplainedEvent> explained_event;
     Cached<WhyKey, WhyData> data;
     WhatIfTrials trials;
 };

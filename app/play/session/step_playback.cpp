@@ -25,6 +25,10 @@ constexpr double kElectionRingSeconds = 0.8; // the ring of an election timeout
 // work of planning it.
 constexpr std::uint64_t kMaxPlayedEvents = 2'000;
 
+// Planning a stretch looks at every message in flight. If there are more than this, a stretch spans many events.
+constexpr std::size_t kManyMessages = 500;
+constexpr sim::Time kCrowdedStretches = 8; // the maximum number of such stretches in a step
+
 // A part of a step in which time passes at a constant speed.
 struct Stretch {
     sim::Range span;
@@ -95,6 +99,11 @@ std::vector<Stretch> stretches_of(const history::Run& run, std::span<const histo
             if (later < inputs.size())
                 stretch.span.max = std::min(stretch.span.max, inputs[later].at - render::kApproachTime);
         }
+        const auto is_crowded = [](const sim::Cursor& cursor) {
+            return cursor.world().network.in_flight_count() > kManyMessages;
+        };
+        if (std::ranges::any_of(cursors, is_crowded))
+            stretch.span.max = std::clamp(now + (span.max - span.min) / kCrowdedStretches, stretch.span.max, span.max);
         stretches.push_back(stretch);
     }
     return stretches;

@@ -31,14 +31,42 @@ std::string command_text_of(const history::Page& page, const history::Record& re
     return entry.term == 0 ? std::string() : command_text(entry.command, catalog.names());
 }
 
-// Several replies may arrive at one moment. If a later one commits the entry, it is no longer true that the leader
-// could not commit it.
-bool is_superseded(const history::History& history, const history::Record& record) {
-    if (!record.is(raft::NodeEventKind::KeepsUncommitted)) return false;
-    return std::ranges::any_of(history.events(record.at, record.at), [&](const history::RecordedEvent& event) {
-        const history::Record& other = event.record;
-        return other.is(raft::NodeEventKind::Commits) && other.node == record.node && other.last >= record.last;
-    });
+// A resumed node may do thousands of things at one moment. Beyond this many, the less important ones are only counted.
+constexpr std::size_t kMaxOtherEvents = 60;
+
+// An event that is shown, either as a sentence or only by its title.
+struct ShownEvent {
+    const history::Page* page = nullptr;
+    const history::Record* record = nullptr;
+    bool is_primary = false; // it gets a sentence
+};
+
+// Returns the highest index that each node commits at this time.
+std::map<raft::NodeId, raft::Index> commits_at(const history::History& history, sim::Time at) {
+    std::map<raft::NodeId, raft::Index> commits;
+    for (const auto& [page, record] : history.events(at, at)) {
+        if (record.is(raft::NodeEventKind::Commits))
+            commits[record.node] = std::max<raft::Index>(commits[record.node], record.last);
+    }
+    return commits;
+}
+
+// Adds the events to the text, in order.
+void describe_all(const std::vector<ShownEvent>& events, const history::History& history, const Catalog& catalog,
+                  MomentText& text) {
+    std::size_t others = 0;
+    for (const auto& [page, record, is_primary] : events) {
+        if (!is_primary && ++others > kMaxOtherEvents) continue;
+        Sentence sentence = sentence_of(*page, *record, history.newest_world().node_count(), catalog);
+        if (history::is_wrong_answer(*record, history.operations())) mark_as_wrong(sentence, catalog);
+        if (is_primary) {
+            text.sentences.push_back(std::move(sentence));
+        } else if (std::ranges::count(text.other_titles, sentence.title) == 0) {
+            text.other_titles.push_back(std::move(sentence.title));
+        }
+    }
+    if (others > kMaxOtherEvents)
+        text.other_titles.push_back(catalog.fill("why.more", {{"count", std::to_string(others - kMaxOtherEvents)}}));
 }
 
 // Returns whether the event must be shown even if the same node does something more important at that moment.
@@ -78,8 +106,8 @@ void mark_as_wrong(Sentence& answer, const Catalog& catalog) {
 
 MomentText text_of_moment(const history::History& history, sim::Time at, bool include_minor, const Catalog& catalog) {
     const int nodes = history.newest_world().node_count();
-    std::vector<Sentence> all;
-    std::vector<bool> is_primary; // for each of `all`: whether it is shown as a sentence, and not only as a title
+    std::vector<ShownEvent> all;
+    std::optional<std::map<raft::NodeId, raft::Index>> commits;
     std::map<raft::NodeId, MostImportant> by_node;
     std::vector<AppliedInput> inputs;
     MomentText text;
@@ -98,13 +126,17 @@ MomentText text_of_moment(const history::History& history, sim::Time at, bool in
                               .same_group = continues_set_up || record.is(history::Record::kSameAction)});
             continue;
         }
-        if (!listed || is_superseded(history, record)) continue;
+        if (!listed) continue;
+        // Several replies may arrive at one moment. If a later one commits the entry, it is no longer true that the
+        // leader could not commit it.
+        if (record.is(raft::NodeEventKind::KeepsUncommitted)) {
+            if (!commits) commits = commits_at(history, at);
+            if ((*commits)[record.node] >= record.last) continue;
+        }
         const int weight = history::weight_of(page, record);
         const std::size_t index = all.size();
-        all.push_back(sentence_of(page, record, nodes, catalog));
-        if (is_wrong) mark_as_wrong(all.back(), catalog);
         const bool belongs_to_node = record.node < raft::kMaxNodes;
-        is_primary.push_back(!belongs_to_node || has_own_line(page, record));
+        all.push_back({&page, &record, !belongs_to_node || has_own_line(page, record)});
         if (!belongs_to_node) continue;
         MostImportant& important = by_node[record.node];
         if (weight >= important.weight) important = {index, weight};
@@ -112,15 +144,8 @@ MomentText text_of_moment(const history::History& history, sim::Time at, bool in
 
     // The most important event of each node gets a sentence.
     for (const auto& [node, important] : by_node)
-        is_primary[important.index] = true;
-    for (std::size_t i = 0; i < all.size(); ++i) {
-        if (is_primary[i]) {
-            text.sentences.push_back(std::move(all[i]));
-        } else if (std::ranges::count(text.other_titles, all[i].title) == 0) {
-            text.other_titles.push_back(std::move(all[i].title));
-        }
-    }
-
+        all[important.index].is_primary = true;
+    describe_all(all, history, catalog, text);
     // Inputs are described by group, in their place among the events.
     for (Sentence& sentence : input_group_sentences(inputs, nodes, catalog)) {
         text.has_input = true;

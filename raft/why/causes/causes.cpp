@@ -158,9 +158,11 @@ Chain matching_links(const History& history, const History& other, const Chain& 
 struct CauseSearch {
     sim::Time earliest = 0;
     std::size_t max_events = 0;
+    sim::Time horizon = 0; // nothing before it is searched or replayed
     int trials = kMaxTrials;
 
     std::optional<ReducedRun> try_without(const history::Run& run, const EventAt& event, std::uint64_t input) {
+        if (run.history(event.position.branch).event(input).record.at < horizon) return std::nullopt;
         return trials-- > 0 ? run_without(run, event, {input}) : std::nullopt;
     }
 };
@@ -187,7 +189,9 @@ bool stays_listed(const history::Run& run, const EventAt& event, std::uint64_t i
 // listed steps also happen there.
 Chain needed_causes(const history::Run& run, const EventAt& event, CauseSearch& search) {
     const History& history = run.history(event.position.branch);
-    Chain chain = chain_of(Past(run, event.position, search.earliest), event.number, search.max_events);
+    Past past(run, event.position, search.earliest);
+    past.limit_searches(search.horizon);
+    Chain chain = chain_of(past, event.number, search.max_events);
     const EventNumbers listed = optional_inputs(history, chain);
     for (const std::uint64_t input : listed) {
         const std::optional<ReducedRun> reduced = search.try_without(run, event, input);
@@ -222,7 +226,8 @@ Chain needed_causes(const history::Run& run, const EventAt& event, CauseSearch& 
 // time or not at all without them. They affect every step, so no single step refers to them. The oldest is tested
 // first: if it is not needed, neither is one that only undoes it.
 void add_settings(const history::Run& run, const EventAt& event, const CauseSearch& search, Chain& chain) {
-    const Past past(run, event.position, std::max(search.earliest, event.position.at - kSettingsWindow));
+    const Past past(run, event.position,
+                    std::max({search.earliest, search.horizon, event.position.at - kSettingsWindow}));
     if (!past.capabilities().can_simulate() || chain.empty() || is_user_input(past.find(event.number))) return;
     EventNumbers settings;
     for (const history::Mark& mark : past.history().outline().marks()) {
@@ -244,6 +249,13 @@ void add_settings(const history::Run& run, const EventAt& event, const CauseSear
     }
 }
 
+void visit_causes(const history::Run& run, const EventAt& event, CauseSearch search, const Visit& visit) {
+    Chain causes = needed_causes(run, event, search);
+    add_settings(run, event, search, causes);
+    for (const ChainLink& cause : causes)
+        visit(run.history(event.position.branch).event(cause.number), cause.led_to);
+}
+
 } // namespace
 
 bool starts_chain(const history::Record& record) {
@@ -253,12 +265,15 @@ bool starts_chain(const history::Record& record) {
 
 void each_cause(const history::Run& run, const EventAt& event, sim::Time earliest, const Visit& visit,
                 std::size_t max_events) {
+    if (event.number != 0) visit_causes(run, event, {.earliest = earliest, .max_events = max_events}, visit);
+}
+
+void each_near_cause(const history::Run& run, const EventAt& event, sim::Time earliest, const Visit& visit) {
     if (event.number == 0) return;
-    CauseSearch search{.earliest = earliest, .max_events = max_events};
-    Chain causes = needed_causes(run, event, search);
-    add_settings(run, event, search, causes);
-    for (const ChainLink& cause : causes)
-        visit(run.history(event.position.branch).event(cause.number), cause.led_to);
+    CauseSearch search{.earliest = earliest, .max_events = kMaxCauses};
+    if (event.number > kMaxSearchedEvents)
+        search.horizon = run.history(event.position.branch).event(event.number - kMaxSearchedEvents).record.at;
+    visit_causes(run, event, search, visit);
 }
 
 void each_effect(const history::History& history, const EventAt& event, sim::Time until, std::size_t max_events,

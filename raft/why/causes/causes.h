@@ -25,6 +25,12 @@ inline constexpr std::size_t kMaxCauses = 200;
 void each_cause(const history::Run& run, const EventAt& event, sim::Time earliest, const Visit& visit,
                 std::size_t max_events = kMaxCauses);
 
+// Like each_cause(), but its time does not grow with the length of the run, because it searches and replays only the
+// kMaxSearchedEvents before the event. An older cause is still visited if a step refers to it directly, as to a crash
+// that lasts. But its own causes are not, and no replay tests whether it was needed.
+inline constexpr std::uint64_t kMaxSearchedEvents = 50'000;
+void each_near_cause(const history::Run& run, const EventAt& event, sim::Time earliest, const Visit& visit);
+
 // Visits, in order, the known effects of the step that contains the event, up to and including `until` and at most
 // `max_events` of them. The effects of timers that fire on their own are not included.
 void each_effect(const history::History& history, const EventAt& event, sim::Time until, std::size_t max_events,

@@ -78,7 +78,7 @@ Chain chain_of(const Past& past, std::uint64_t number, std::size_t max_events) {
         if (!event) break;
         if (chain.empty() || chain.back().number != next) chain.push_back({next, led_to});
         if (chain.size() == max_events) break;
-        if (entry_index == detail::kNotFollowed) continue;
+        if (entry_index == detail::kNotFollowed || event.at < past.earliest()) continue;
         if (!may_carry_entry(event)) entry_index = 0;
         const bool is_repeat = next == previous.number; // The event caused several others.
         if (is_repeat && (entry_index == previous.entry_index || entry_index == 0)) continue;

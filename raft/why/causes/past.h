@@ -74,7 +74,15 @@ class Past {
           history_(run.history(last.branch)),
           earliest_(std::min(earliest, last.at)),
           first_(history_.first_event_at(earliest_)),
+          first_searched_(first_),
           end_(history_.first_event_at(last.at + 1)) {}
+
+    // Makes this the earliest() time for everything that reads or replays the events one by one. find() and
+    // newest_input() still reach older events, because their time does not grow with the distance.
+    void limit_searches(sim::Time from) {
+        earliest_ = std::max(earliest_, from);
+        first_searched_ = history_.first_event_at(earliest_);
+    }
 
     const history::Run& run() const { return run_; }
     history::BranchId branch() const { return branch_; }
@@ -95,8 +103,8 @@ class Past {
 
     // Returns the events with numbers between `after` and `before`, both excluded, oldest first.
     history::EventRange between(std::uint64_t after, std::uint64_t before) const {
-        const std::uint64_t end = std::clamp(before, first_, end_);
-        return {history_, std::clamp(after + 1, first_, end), end};
+        const std::uint64_t end = std::clamp(before, first_searched_, end_);
+        return {history_, std::clamp(after + 1, first_searched_, end), end};
     }
 
     // Returns the oldest event between `after` and `before` that satisfies `matches`.
@@ -163,6 +171,7 @@ class Past {
     const history::History& history_;
     sim::Time earliest_;
     std::uint64_t first_;
+    std::uint64_t first_searched_;
     std::uint64_t end_;
 };
 
