@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "raft/core/utf8.h"
+#include "raft/file/text/json_slips.h"
 #include "raft/file/text/json_writer.h"
 #include "raft/file/text/typed_text.h"
 
@@ -19,10 +20,7 @@ namespace {
 
 constexpr std::string_view kJsonWhitespace = " \t\r\n";
 
-bool is_typographic_quote(char32_t code) {
-    constexpr std::u32string_view kQuotes = U"\u201C\u201D\u201E\u201F\u2033\u00AB\u00BB\uFF02";
-    return kQuotes.find(code) != std::u32string_view::npos;
-}
+using detail::is_typographic_quote;
 
 class Tidier {
   public:
@@ -179,7 +177,7 @@ class TreeBuilder {
 
     JsonValue root;
     FirstProblem problem;
-    char error_character = '\0'; // the character at which parsing failed
+    std::optional<std::size_t> syntax_error; // the offset at which parsing failed
 
     bool null() { return add({nullptr}); }
     bool boolean(bool value) { return add({value}); }
@@ -210,8 +208,14 @@ class TreeBuilder {
         const std::string location = line_and_column(text_, begin_, offset);
         // Error 406 is not a syntax error: the number overflows a double.
         if (error.id == 406) return fail(location, "a number is too large, expected one that fits in 64 bits");
-        error_character = offset < text_.size() ? text_[offset] : ' ';
+        syntax_error = std::min(offset, text_.size());
         return fail(location, reason_of(error.what()));
+    }
+
+    std::variant<JsonValue, Problem> take_result() {
+        if (!problem.found()) return std::move(root);
+        const auto slip = syntax_error ? detail::find_json_slip(text_, *syntax_error, begin_.line) : std::nullopt;
+        return slip ? Problem{line_and_column(text_, begin_, slip->offset), slip->message} : *problem.get();
     }
 
   private:
@@ -276,11 +280,6 @@ void build_tree(std::string_view text, TreeBuilder& builder) {
     nlohmann::json::sax_parse(text, &builder, nlohmann::json::input_format_t::json, kStrict, kIgnoreComments);
 }
 
-std::variant<JsonValue, Problem> result_of(TreeBuilder&& builder) {
-    if (builder.problem.found()) return *builder.problem.get();
-    return std::move(builder.root);
-}
-
 // Returns whether the key is already normalized, as nearly all keys are.
 bool is_plain_key(std::string_view key) {
     return std::ranges::all_of(key, [](char c) { return (c >= 'a' && c <= 'z') || c == '_'; });
@@ -306,14 +305,15 @@ std::variant<JsonValue, Problem> parse_json(std::string_view text, TextPosition 
     if (text.empty()) return Problem{line_and_column(text, begin, 0), "the file is empty, expected valid JSON"};
     TreeBuilder builder(text, begin);
     build_tree(text, builder);
+    if (!builder.syntax_error) return builder.take_result();
     // Several values in a row indicate an event file. Tidying cannot make it one value and the file may be large, so do
     // not retry.
-    const char unexpected = builder.error_character;
-    if (unexpected == '\0' || unexpected == '{' || unexpected == '[') return result_of(std::move(builder));
+    const std::string_view rest = text.substr(*builder.syntax_error);
+    if (rest.starts_with('{') || rest.starts_with('[')) return builder.take_result();
     const std::string tidied = tidy_json(text);
     TreeBuilder retry_builder(tidied, begin);
     build_tree(tidied, retry_builder);
-    return result_of(std::move(retry_builder));
+    return retry_builder.take_result();
 }
 
 JsonValue::Object::const_iterator find_key(const JsonValue::Object& object, std::string_view key) {
