@@ -214,6 +214,9 @@ int mark(const HomeworkOptions& options, const practice::Assignment& assignment,
     }
     marking.set_assignment(assignment);
     finish_marking(marking);
+    // Only the submissions show whether a worksheet that is not in English has groups.
+    if (!options.gradebook.empty() && !marking.can_fill_gradebook())
+        return report_bad_input(options.gradebook, *marking.gradebook()->problem());
     if (!options.gradescope.empty() && !is_one_submission(marking))
         throw OptionError{"--gradescope", "is given the work of several students, expected one submission"};
     return write_marks(options, marking, language);

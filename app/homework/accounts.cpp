@@ -32,6 +32,13 @@ std::optional<Account> moodle_account(std::string_view name) {
     return is_number(account.id) ? std::optional(account) : std::nullopt;
 }
 
+// Returns whether this is one of the translations of Moodle's string "hiddenuser" that we know.
+bool means_participant(std::string_view name) {
+    constexpr std::array<std::string_view, 6> kWords{"Participant", "Participante", "Teilnehmer/in",
+                                                     "Deelnemer",   "参与人",       "參與者"};
+    return std::ranges::count(kWords, moodle_name_key(name), moodle_name_key) > 0;
+}
+
 // In anonymous marking, Moodle gives every student the same name: its translation of "Participant". This removes it.
 void remove_anonymous_names(std::vector<MarkRow>& rows) {
     std::set<std::string> names;
@@ -46,7 +53,7 @@ void remove_anonymous_names(std::vector<MarkRow>& rows) {
     const bool have_same_name = names.size() == 1 && ids.size() > 1 && !is_name_typed;
     for (MarkRow& row : rows) {
         if (row.account.platform != "moodle") continue;
-        if (have_same_name || row.account.name == "Participant") row.account.name.clear();
+        if (have_same_name || means_participant(row.account.name)) row.account.name.clear();
         row.is_anonymous = row.account.name.empty();
     }
 }
@@ -304,6 +311,12 @@ std::string_view submission_path(std::string_view path) {
         begin += part.size() + 1;
     }
     return {};
+}
+
+std::string moodle_name_key(std::string_view name) {
+    std::string key = folded_name(name);
+    std::erase_if(key, [](char c) { return std::string_view(R"(_&<>"`|':\/)").find(c) != std::string_view::npos; });
+    return key;
 }
 
 bool is_moodle_upload(std::string_view entry_name) {

@@ -36,6 +36,9 @@ std::string_view submission_path(std::string_view path);
 // of the upload, whereas an online text has that of the download.
 bool is_moodle_upload(std::string_view entry_name);
 
+// Folds a name, and drops the characters that Moodle removes or replaces in the name of a file.
+std::string moodle_name_key(std::string_view name);
+
 // What a column says about the author of a record.
 enum class ColumnKind : std::uint8_t { Other, Name, PartOfName, Number, Email };
 // Returns the kind of each column, up to the last one that is not Other. So the result is empty if the record is no

@@ -63,6 +63,10 @@ const ListedStudent* listed_student(const AccountIndex& index, const MarkRow& ro
     return nullptr;
 }
 
+file::Problem problem_of_groups() {
+    return {"line 1", "has groups, expected an assignment that each student submits alone"};
+}
+
 } // namespace
 
 std::optional<Gradebook> Gradebook::recognize(const Sheet& sheet, const std::string& file) {
@@ -94,8 +98,7 @@ bool Gradebook::read_moodle() {
                     "has no maximum grade, expected an assignment whose grade type is Point"};
     }
     // The download of a group assignment has the ids of groups, which may equal those of other participants.
-    if (worksheet->has_groups)
-        problem_ = {"line 1", "has groups, expected an assignment that each student submits alone"};
+    if (worksheet->has_groups) problem_ = problem_of_groups();
     return true;
 }
 
@@ -140,6 +143,18 @@ bool Gradebook::has_column(std::string_view header) const {
     return column_named(sheet_, {header}).has_value();
 }
 
+bool Gradebook::is_from_group(const MarkRow& row) const {
+    return row.account.platform == "moodle" && possible_groups_.contains(moodle_name_key(row.account.name));
+}
+
+void Gradebook::check_for_groups(std::span<const MarkRow> rows) {
+    const auto from_moodle =
+        std::ranges::count_if(rows, [](const MarkRow& row) { return row.account.platform == "moodle"; });
+    const auto from_groups = std::ranges::count_if(rows, [&](const MarkRow& row) { return is_from_group(row); });
+    // A few such rows prove nothing, because a marker may have made a submission to try the assignment.
+    problem_with_rows_ = 2 * from_groups > from_moodle ? std::optional(problem_of_groups()) : std::nullopt;
+}
+
 void Gradebook::match(std::vector<MarkRow>& rows) const {
     AccountIndex by_id;
     AccountIndex by_text;
@@ -150,8 +165,7 @@ void Gradebook::match(std::vector<MarkRow>& rows) const {
     }
     const auto student_of = [&](const MarkRow& row) -> const ListedStudent* {
         if (row.account.platform != students_.front().account.platform) return listed_student(by_text, row);
-        const bool has_id_of_group = possible_groups_.contains(folded_name(row.account.name));
-        return has_id_of_group ? nullptr : only_match(by_id, row.account.id);
+        return is_from_group(row) ? nullptr : only_match(by_id, row.account.id);
     };
     std::set<std::string> present;
     for (MarkRow& row : rows) {

@@ -13,7 +13,9 @@ class Gradebook {
     const std::string& file() const { return file_; }
     bool is_moodle() const { return is_moodle_; }
     // Returns why the grades cannot be filled in, or nullopt if they can.
-    const std::optional<file::Problem>& problem() const { return problem_; }
+    const std::optional<file::Problem>& problem() const { return problem_ ? problem_ : problem_with_rows_; }
+    // Finds out whether the rows are the work of groups, which is a problem() until the next call.
+    void check_for_groups(std::span<const MarkRow> rows);
 
     const std::vector<ListedStudent>& students() const { return students_; }
 
@@ -41,6 +43,7 @@ class Gradebook {
     bool read_moodle();
     bool read_canvas();
 
+    bool is_from_group(const MarkRow& row) const;
     std::size_t column_for(const std::string& header) const;
     std::optional<std::string> new_cell(const ListedStudent& student, const std::map<std::string, double>& grades,
                                         std::size_t column, int max_points) const;
@@ -51,6 +54,7 @@ class Gradebook {
     bool is_anonymous_ = false;
     std::set<std::string> possible_groups_; // see MoodleWorksheet
     std::optional<file::Problem> problem_;
+    std::optional<file::Problem> problem_with_rows_;
     std::vector<ListedStudent> students_;
     std::size_t grade_column_ = 0;  // for Moodle; the maximum grade is in the next column
     std::size_t points_record_ = 0; // for Canvas: the record "Points Possible", or 0 if there is none

@@ -178,13 +178,14 @@ void Marking::set_choices(HandInChoices choices) {
 }
 
 // Gives each row its student's account.
-void Marking::identify_students(std::vector<MarkRow>& rows) const {
+void Marking::identify_students(std::vector<MarkRow>& rows) {
     std::set<std::string> listed;
     if (can_fill_gradebook()) {
         for (const ListedStudent& student : gradebook()->students())
             listed.insert(student.account.key());
     }
     assign_accounts(rows, received_.submitters, listed);
+    if (received_.gradebook) received_.gradebook->check_for_groups(rows);
     if (can_fill_gradebook()) gradebook()->match(rows);
     for (MarkRow& row : rows) {
         if (has_other_name(row)) row.flags.insert(MarkFlag::OtherName);

@@ -66,7 +66,7 @@ class Marking {
 
   private:
     void invalidate();
-    void identify_students(std::vector<MarkRow>& rows) const;
+    void identify_students(std::vector<MarkRow>& rows);
     void compare();
     void compute_grades();
     void flag_differing_grades();

@@ -12,7 +12,6 @@
 #include "raft/core/join.h"
 #include "raft/file/text/typed_text.h"
 #include "raft/practice/hand_in.h"
-#include "raft/practice/student_names.h"
 
 namespace app {
 namespace {
@@ -102,6 +101,7 @@ class WorksheetColumns {
             // The last one counts, because grades that are all equal look like a maximum too.
             if (has_grades(column)) grade_ = column;
         }
+        if (!grade_) grade_ = column_of_typed_grades(end);
         if (!grade_) return;
         std::erase_if(times_, [&](std::size_t column) { return column < *grade_; });
         if (!status_ && has_both_times()) status_ = status_by_position();
@@ -135,19 +135,19 @@ class WorksheetColumns {
     }
 
     // Nothing in its shape distinguishes a column of groups from one of markers or time limits. So only in English is a
-    // group assignment refused at once. In other languages, possible_groups() keeps its hand-ins from getting grades.
+    // group assignment refused at once. In other languages, the names of the submissions reveal it.
     bool has_groups() const { return std::ranges::count(header_.cells, "Group") > 0; }
 
     std::set<std::string> possible_groups() const {
         constexpr std::size_t kFirstAfterName = 2;
         std::set<std::string> texts;
         for (const Sheet::Record* record : records_) {
-            for (std::size_t column = kFirstAfterName; column < grade_.value_or(0); ++column)
-                texts.insert(practice::folded_name((*record)[column]));
+            for (std::size_t column = status_.value_or(kFirstAfterName); column < grade_.value_or(0); ++column)
+                texts.insert(moodle_name_key((*record)[column]));
         }
         // A marker may have the name of a student.
         for (const Sheet::Record* record : records_)
-            texts.erase(practice::folded_name((*record)[1]));
+            texts.erase(moodle_name_key((*record)[1]));
         texts.erase("");
         return texts;
     }
@@ -188,13 +188,32 @@ class WorksheetColumns {
         return std::ranges::all_of(records_, [&](const Sheet::Record* record) { return predicate((*record)[column]); });
     }
 
-    // Returns whether the next column has the same positive number for everybody, and this one has blanks or numbers.
-    // It may also have other texts, which the teacher has typed.
+    // A maximum is the same positive number for everybody.
+    bool has_maximum(std::size_t column) const {
+        const double maximum = decimal_in(first_cell(column)).value_or(0);
+        return maximum > 0 && all_cells(column, [&](std::string_view cell) { return decimal_in(cell) == maximum; });
+    }
+
+    // Grades are blanks or numbers. Some may be other texts, which the teacher has typed.
     bool has_grades(std::size_t column) const {
-        const double maximum = decimal_in(first_cell(column + 1)).value_or(0);
-        const auto is_maximum = [&](std::string_view cell) { return decimal_in(cell) == maximum; };
         const auto is_text = [](std::string_view cell) { return !cell.empty() && !decimal_in(cell); };
-        return maximum > 0 && all_cells(column + 1, is_maximum) && !all_cells(column, is_text);
+        return has_maximum(column + 1) && !all_cells(column, is_text);
+    }
+
+    // Finds the grades if the teacher has typed a text such as "tbd" into all of them. A form may have a text before
+    // a number too, so other columns must show that this is a worksheet.
+    std::optional<std::size_t> column_of_typed_grades(std::size_t end) const {
+        if (!status_ && !is_worksheet()) return std::nullopt;
+        const auto has_lines = [&](std::size_t column) {
+            return first_cell(column).find('\n') != std::string_view::npos;
+        };
+        const auto is_dated = [](std::string_view cell) { return !means_never(cell) && is_worksheet_time(cell); };
+        for (std::size_t column = status_.value_or(1) + 1; column + 1 < end; ++column) {
+            // A scale has a line for each of its grades. It takes the place of the maximum.
+            if (has_lines(column + 1) || has_lines(column + 2)) break;
+            if (has_maximum(column + 1) && !has_emails(column) && !all_cells(column, is_dated)) return column;
+        }
+        return std::nullopt;
     }
 
     const Sheet::Record& header_;

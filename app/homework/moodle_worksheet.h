@@ -12,7 +12,7 @@ struct MoodleWorksheet {
     std::optional<std::size_t> grade_column;
     bool is_anonymous = false;
     bool has_groups = false;
-    // A column of groups can look like one of markers. This has the folded texts of the columns that may be either.
+    // A column of groups can look like one of markers. This has the moodle_name_key() of each cell that may be either.
     std::set<std::string> possible_groups;
 };
 

@@ -354,7 +354,29 @@ class Marking(unittest.TestCase):
         record.insert(4, "Rot")  # a group, or perhaps a marker
         write({"Rot_101_assignsubmission_file_a.txt": LINE[2], moodle(1): LINE[1], "book.csv": worksheet([record])})
         self.assertEqual(self.grades(moodle(1), "--gradebook", "book.csv", column=5), ["100.00"])
-        self.assertEqual(self.grades("Rot_101_assignsubmission_file_a.txt", "--gradebook", "book.csv", column=5), [""])
+        write({moodle(2): LINE[2]})
+        self.assertEqual(self.grades("Rot_101_assignsubmission_file_a.txt", moodle(2), "--gradebook", "book.csv",
+                                     column=5), [""])
+
+    def test_groups_are_named_as_the_cause_in_any_language(self):
+        for words, group, folder in (GERMAN, "Gruppe A", "Gruppe A"), (CHINESE, "组_1: 甲/乙", "组 1 甲乙"):
+            records = [participant(student, words) for student in (1, 2)]
+            write({"moodle.zip": packed({f"{folder}_101_assignsubmission_file/a.txt": LINE[2]}),
+                   "book.csv": worksheet([record[:4] + [group] + record[4:] for record in records])})
+            refusal = self.mark("moodle.zip", "--gradebook", "book.csv", "--filled", "filled.csv", code=2)
+            self.assertIn("book.csv: line 1: has groups", refusal.stderr)
+            self.assertFalse(os.path.exists("filled.csv"))
+
+    def test_grades_that_are_all_texts_are_kept_or_replaced(self):
+        arguments = (moodle(1), moodle(2), "--gradebook", "book.csv")
+        for text in "tbd", "-":
+            write({moodle(1): LINE[1], moodle(2): LINE[2],
+                   "book.csv": worksheet([participant(student, grade=text) for student in (1, 2)])})
+            self.assertEqual(self.grades(*arguments), [text] * 2)
+            self.assertEqual(self.grades(*arguments, "--replace-grades"), ["100.00"] * 2)
+        on_a_scale = participant(1, grade="2", maximum="1\n2\n3")
+        write({"book.csv": worksheet([on_a_scale[:4] + ["A marker"] + on_a_scale[4:]])})
+        self.assertIn("has no maximum grade", self.mark(*arguments, code=2).stderr)
 
     def test_a_different_grade_is_kept_and_flagged_until_the_teacher_replaces_it(self):
         earlier = ["0.00", "50,00", "see me", "100,0", ""]  # a new attempt has an empty cell
@@ -399,6 +421,11 @@ class Marking(unittest.TestCase):
             for arguments in (["moodle.zip"], ["."], ["moodle.zip", "--gradebook", "book.csv"]):
                 self.assertEqual(self.rows("student flags", *arguments), [("101", None), ("102", None)])
                 self.assertNotIn("Student", self.mark(*arguments).stdout + self.mark(*arguments, "--json").stdout)
+
+    def test_a_single_anonymous_submission_shows_no_typed_name(self):
+        for name, student in ("Participant", "17"), ("参与人", "17"), ("Teilnehmerin", "17"), ("王伟", "Student 1"):
+            write({"moodle.zip": packed({f"{name}_17_assignsubmission_file/a.txt": LINE[1]})})
+            self.assertEqual(self.rows("student", "moodle.zip"), [(student,)])
 
     def test_saving_for_moodle_says_what_to_do_there(self):
         write({moodle(1): LINE[1]})
