@@ -4,6 +4,7 @@
 #include "app/framework/lesson_library.h"
 #include "app/framework/web_page.h"
 #include "app/homework/assignment_editor.h"
+#include "app/homework/solution_filter.h"
 #include "app/system/assets.h"
 #include "app/system/os/atomic_file.h"
 #include "raft/lesson/lesson_json.h"
@@ -31,6 +32,9 @@ ContentOrProblem content_of_lesson(const std::string& text, const std::string& p
     const LoadedAssignment assignment = assignment_of(lesson, assets);
     if (const auto* problem = std::get_if<file::Problem>(&assignment)) return *problem;
     content.text = student_page(std::get<practice::Assignment>(assignment), {}).text;
+    if (!lesson.is_homework) return content;
+    for (auto& [ending, translation] : content.translations)
+        translation = translation_for_students(std::get<practice::Assignment>(assignment), translation);
     return content;
 }
 

@@ -8,6 +8,7 @@
 
 #include "app/framework/lesson_parts.h"
 #include "app/framework/user_json.h"
+#include "app/framework/web_page.h"
 #include "app/system/assets.h"
 #include "app/system/file_system.h"
 #include "raft/lesson/lesson_json.h"
@@ -77,7 +78,10 @@ std::string lesson_path(const std::string& path_or_name) {
 }
 
 std::variant<LoadedLesson, file::Problem> read_lesson(std::string_view text, const std::string& path) {
-    auto parsed = lesson::read_lesson(text, lesson_parts());
+    const std::optional<WebPageContent> page = read_web_page(text);
+    if (page && !lesson::is_lesson(page->text))
+        return file::Problem{"reading", "is a web page that holds no lesson file, expected a lesson or an assignment"};
+    auto parsed = lesson::read_lesson(page ? std::string_view(page->text) : text, lesson_parts());
     if (auto* problem = std::get_if<file::Problem>(&parsed)) return std::move(*problem);
     LoadedLesson loaded{std::get<lesson::Lesson>(std::move(parsed)), {}};
     if (path == "-") return loaded;

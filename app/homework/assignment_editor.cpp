@@ -6,6 +6,7 @@
 #include <random>
 #include <set>
 
+#include "app/homework/solution_filter.h"
 #include "raft/file/scenario/format.h"
 #include "raft/file/text/json_writer.h"
 #include "raft/file/text/typed_text.h"
@@ -191,9 +192,7 @@ std::string random_id() {
 }
 
 std::string student_copy(const practice::Assignment& assignment) {
-    Json root = Json::parse(assignment.source);
-    root["for_students"] = true;
-    return indented_json(root);
+    return indented_json(source_for_students(assignment));
 }
 
 WebPageContent student_page(const practice::Assignment& assignment, std::string_view language) {

@@ -139,5 +139,20 @@ Pointer read_pointer(const Field& field, int nodes, const PartNames& parts) {
     return ClientPointer{static_cast<raft::ClientId>(fields["client"].integer(1, sim::kMaxClientId))};
 }
 
+std::string normalize_id(std::string_view typed) {
+    std::string id;
+    bool after_blank = false;
+    for (const char c : file::normalize_name(typed)) {
+        const bool is_blank = static_cast<unsigned char>(c) <= ' ';
+        if (!is_blank) {
+            id += c;
+        } else if (!after_blank) {
+            id += '-';
+        }
+        after_blank = is_blank;
+    }
+    return id;
+}
+
 RAFTARIUM_ABI_END
 } // namespace lesson

@@ -60,5 +60,8 @@ MessagePattern read_message_pattern(const file::Field& field, int nodes);
 // (each with nodes), "entry", "message", "link", "client", "panel".
 Pointer read_pointer(const file::Field& field, int nodes, const PartNames& parts);
 
+// Returns the form in which ids are compared, stored and used in links: "Leader Election" becomes "leader-election".
+std::string normalize_id(std::string_view typed);
+
 RAFTARIUM_ABI_END
 } // namespace lesson

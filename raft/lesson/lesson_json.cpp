@@ -56,22 +56,6 @@ class IndependentFields {
     bool is_object_ = false;
 };
 
-// Returns the form in which ids are compared, stored and used in links: "Leader Election" becomes "leader-election".
-std::string normalize_id(std::string_view typed) {
-    std::string id;
-    bool after_blank = false;
-    for (const char c : file::normalize_name(typed)) {
-        const bool is_blank = static_cast<unsigned char>(c) <= ' ';
-        if (!is_blank) {
-            id += c;
-        } else if (!after_blank) {
-            id += '-';
-        }
-        after_blank = is_blank;
-    }
-    return id;
-}
-
 // Reads the id of a chapter or step.
 std::string read_id(const Field& field) {
     constexpr std::string_view kExpected = "a name such as \"first-election\"";

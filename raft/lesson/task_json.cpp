@@ -60,7 +60,13 @@ void read_code(const Fields& fields, Challenge& challenge) {
     const auto line_number = [&](const Field& number) {
         return static_cast<std::size_t>(number.unsigned_integer(1, challenge.code.size()));
     };
-    challenge.wrong_line = line_number(fields["wrong_line"]);
+    // The students' copy has a digest instead of the faulty line. practice::assignment_of refuses that in other files.
+    if (const Field digest = fields["digest"]; digest.present()) {
+        if (digest.text("a digest").empty()) digest.reject("a digest");
+        if (fields["wrong_line"].present()) digest.reject("no digest in a challenge with wrong_line");
+    } else {
+        challenge.wrong_line = line_number(fields["wrong_line"]);
+    }
     for_each_element(fields["other_wrong_lines"], "a list of line numbers",
                      [&](const Field& number) { challenge.other_wrong_lines.push_back(line_number(number)); });
     if (fields["suspects"].present()) fields["suspects"].reject("no suspects in a challenge with code");
@@ -68,7 +74,7 @@ void read_code(const Fields& fields, Challenge& challenge) {
 
 Challenge read_challenge(const Fields& fields, int nodes, const std::vector<std::string>& languages) {
     fields.allow_only({"title", "hint", "why", "section", "goals", "picture", "predict", "moves", "par", "suspects",
-                       "code", "wrong_line", "other_wrong_lines"});
+                       "code", "wrong_line", "other_wrong_lines", "digest"});
     Challenge challenge;
     read_goals(fields["goals"], nodes, languages, challenge);
     for_each_element(fields["picture"], "a list of nodes", [&](const Field& element) {
@@ -76,7 +82,8 @@ Challenge read_challenge(const Fields& fields, int nodes, const std::vector<std:
     });
     for_each_element(fields["predict"], "a list of messages",
                      [&](const Field& element) { challenge.cruxes.push_back(read_crux(Fields(element), nodes)); });
-    if (fields["code"].present() || fields["wrong_line"].present() || fields["other_wrong_lines"].present())
+    constexpr std::array kCodeKeys{"code", "wrong_line", "other_wrong_lines", "digest"};
+    if (std::ranges::any_of(kCodeKeys, [&](const char* key) { return fields[key].present(); }))
         read_code(fields, challenge);
     std::array<std::string_view, kMoveKeys.size()> keys;
     std::ranges::transform(kMoveKeys, keys.begin(), [](const auto& key) { return key.first; });

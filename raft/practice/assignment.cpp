@@ -66,6 +66,13 @@ std::string digest_of(const lesson::Step& step, std::string_view definition) {
     return std::to_string(hash % 10'000'000);
 }
 
+// Only the students' copy of homework can do without the faulty line, because it never judges an answer.
+bool lacks_needed_line(const lesson::Lesson& lesson, const lesson::Task& task) {
+    if (lesson.source.empty() || (lesson.is_homework && lesson.homework.is_for_students)) return false;
+    const auto* challenge = std::get_if<lesson::Challenge>(&task.what);
+    return challenge != nullptr && !challenge->code.empty() && challenge->wrong_line == 0;
+}
+
 } // namespace
 
 std::uint64_t hash_of_text(std::uint64_t hash, std::string_view text) {
@@ -96,6 +103,10 @@ std::variant<Assignment, file::Problem> assignment_of(const lesson::Lesson& less
             const std::string location = lesson::name_of_step(lesson, chapter_index, step_index) + ": task";
             if (!step.task) return file::Problem{location, "is missing, expected one in every step or in none"};
             if (auto problem = unknown_case(*step.task, location)) return std::move(*problem);
+            if (lacks_needed_line(lesson, *step.task)) {
+                return file::Problem{location + ".wrong_line",
+                                     "is missing as in a students' copy, expected the teacher's copy"};
+            }
             const auto next_episode =
                 std::ranges::upper_bound(chapter.episodes, step_index, {}, &lesson::Episode::first_step);
             const auto episode = std::prev(next_episode);
@@ -113,8 +124,11 @@ std::variant<Assignment, file::Problem> assignment_of(const lesson::Lesson& less
             exercise.chapter_title = chapter.title;
             exercise.points = step.points;
             if (has_digests) {
-                exercise.digest =
-                    digest_of(step, definition_of(source["chapters"][chapter_index], step_index, episode->first_step));
+                nlohmann::json& its_chapter = source["chapters"][chapter_index];
+                const nlohmann::json stored = its_chapter["beats"][step_index]["task"]["digest"];
+                exercise.digest = stored.is_string()
+                                      ? stored.get<std::string>()
+                                      : digest_of(step, definition_of(its_chapter, step_index, episode->first_step));
             }
             hash = hash_of_text(hash, step.id);
             for (const std::string& id : step.task->cases)

@@ -39,6 +39,28 @@ class WebPage(unittest.TestCase):
             self.assertEqual(marked.returncode, 2)
             self.assertIn("students", marked.stderr)
 
+    def test_marking_with_a_page_says_what_the_page_is(self):
+        for source, cause in (STORED / "practice" / "assignment.json", "is the students' copy"), \
+                             (ROOT / "assets" / "scenarios" / "story.json", "is a web page that holds no lesson"):
+            run("page", source, "--out", "p.html")
+            marked = run("mark", "p.html", STORED / "practice" / "hand-ins")
+            self.assertEqual(marked.returncode, 2)
+            self.assertIn("p.html: reading: " + cause, marked.stderr)
+
+    def test_homework_and_its_translations_hold_only_what_students_are_shown(self):
+        pathlib.Path("week.json").write_bytes((STORED / "students-copy" / "teacher.json").read_bytes())
+        pathlib.Path("week.de.json").write_text("""{"raftarium": 1, "language": "de", // SECRET
+            "misconceptions": ["SECRET"], "Chapters": {"tasks": {"beats": {
+                "The Code": {"Task": {"title": "GEZEIGT", "WHY": "SECRET", "hint": "SECRET"}},
+                "plain": {"task": {"why": "GEZEIGT"}}}}}}""", encoding="utf-8")
+        content = self.content_of_page("week.json")
+        self.assertNotRegex(json.dumps(content), "(?i)SECRET|wrong_line")
+        self.assertEqual(content["text"].count("SHOWN"), 3)
+        pathlib.Path("carried.json").write_text(content["text"], encoding="utf-8")
+        pathlib.Path("carried.de.json").write_text(content["translations"][".de.json"], encoding="utf-8")
+        self.assertEqual(self.content_of_page("carried.json"), content)
+        self.assertEqual(content["translations"][".de.json"].count("GEZEIGT"), 2)
+
     def test_a_lesson_takes_only_its_translations_along_and_its_texts_stay_text(self):
         lesson = json.loads(run("lesson", "new", "-").stdout) | {"title": "</script><!-- 课 $& \u2028"}
         translation = '{"raftarium": 1, "language": "de", "title": "<b>"}'
