@@ -1,5 +1,6 @@
 #include "app/homework/homework_files.h"
 
+#include "app/framework/file_types.h"
 #include "app/practice/practice_state.h"
 #include "app/system/os/atomic_file.h"
 #include "raft/lesson/lesson_json.h"
@@ -13,6 +14,14 @@ bool is_lesson_file(const std::string& path) {
     if (!status || status->kind != os::FileStatus::Kind::Regular || status->size > kMaxBytes) return false;
     const auto text = read_text_file(path);
     return std::holds_alternative<std::string>(text) && lesson::is_lesson(std::get<std::string>(text));
+}
+
+bool is_page_with_lesson(const std::string& path) {
+    if (!normalized_extension(path).starts_with(".htm")) return false;
+    const auto text = read_text_file(path);
+    const auto* html = std::get_if<std::string>(&text);
+    const std::optional<WebPageContent> page = html == nullptr ? std::nullopt : read_web_page(*html);
+    return page && lesson::is_lesson(page->text);
 }
 
 std::vector<std::string> fingerprints_in(const Download& found) {
@@ -47,6 +56,8 @@ std::optional<Action> assignment_in_lesson(const Workspace& workspace, const les
 }
 
 SortedPaths find_assignment_among(std::span<const std::string> paths) {
+    // Among several files, a page is more likely what a student has handed in by mistake.
+    if (paths.size() == 1 && is_page_with_lesson(paths.front())) return {paths.front(), {}};
     SortedPaths sorted;
     for (const std::string& path : paths) {
         if (!sorted.assignment && is_lesson_file(path)) {

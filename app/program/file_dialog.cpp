@@ -4,11 +4,11 @@
 
 #include <algorithm>
 
+#include "app/framework/file_types.h"
 #include "app/framework/ui/dialog_window.h"
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
 #include "app/system/file_system.h"
-#include "raft/file/text/typed_text.h"
 
 namespace app {
 namespace {
@@ -28,19 +28,10 @@ bool is_export(Dialog dialog) {
 }
 
 bool is_listed(const std::filesystem::path& path, Dialog dialog) {
-    const std::string extension = file::normalize_name(path.extension().string());
+    const std::string extension = normalized_extension(path.string());
     if (dialog == Dialog::SaveText) return true;
     if (is_export(dialog)) return extension == ".png" || extension == ".svg";
-    constexpr std::array<std::string_view, 9> kLogsAndHandIns{".jsonl", ".ndjson", ".log",  ".out", ".txt",
-                                                              ".zip",   ".csv",    ".xlsx", ".docx"};
-    return extension == ".json" || (dialog == Dialog::Open && std::ranges::count(kLogsAndHandIns, extension) > 0);
-}
-
-// Adds the extension .json, so that the Open dialog lists the file.
-std::string with_extension(Dialog dialog, const std::string& path) {
-    const bool is_complete =
-        dialog != Dialog::Save || path.empty() || std::filesystem::path(path).extension() == ".json";
-    return is_complete ? path : path + ".json";
+    return dialog == Dialog::Open ? std::ranges::count(kOpenableExtensions, extension) > 0 : extension == ".json";
 }
 
 } // namespace
@@ -59,14 +50,7 @@ const FileDialogLabels* file_dialog_labels(Dialog dialog) {
 Action action_of(Dialog dialog, const std::string& path) {
     if (dialog == Dialog::Open) return OpenScenario{path};
     if (dialog == Dialog::SaveText) return SaveTextFile{path};
-    if (dialog == Dialog::Save) {
-        // The native dialog has confirmed overwriting `path`, but not the path with the extension. If that file exists,
-        // use `path` unchanged.
-        const std::string complete_path = with_extension(dialog, path);
-        std::error_code error;
-        const bool would_replace_other = complete_path != path && std::filesystem::exists(complete_path, error);
-        return SaveScenario{would_replace_other ? path : complete_path};
-    }
+    if (dialog == Dialog::Save) return SaveScenario{with_extension_if_unused(dialog, path, "run.json")};
     return ExportPicture{.path = path, .timeline = dialog == Dialog::Export};
 }
 
@@ -134,9 +118,8 @@ void FileDialog::draw_file_list(const Style& style, Dialog dialog) {
 bool FileDialog::would_overwrite(Dialog dialog, const std::string& saved_file) const {
     if (dialog == Dialog::Open) return false;
     std::error_code error;
-    const std::string path = with_extension(dialog, path_);
-    if (!std::filesystem::is_regular_file(path, error)) return false;
-    return saved_file.empty() || !std::filesystem::equivalent(path, saved_file, error);
+    if (!std::filesystem::is_regular_file(path_, error)) return false;
+    return saved_file.empty() || !std::filesystem::equivalent(path_, saved_file, error);
 }
 
 void FileDialog::show(const Style& style, Dialog dialog, const std::string& suggestion, const std::string& saved_file,
@@ -160,7 +143,7 @@ void FileDialog::show(const Style& style, Dialog dialog, const std::string& sugg
     ImGui::Dummy({0, style.em * 0.2F});
     const bool warned = warned_path_ == path_ && !path_.empty();
     if (warned) {
-        const std::string name = std::filesystem::path(with_extension(dialog, path_)).filename().string();
+        const std::string name = std::filesystem::path(path_).filename().string();
         text_wrapped(style.catalog.fill("file.replaces", {{"name", name}}), style.theme.trouble_text);
     }
     const std::string button = style.imgui_label(warned ? "file.replace" : labels.button, "accept");
@@ -168,8 +151,9 @@ void FileDialog::show(const Style& style, Dialog dialog, const std::string& sugg
     const bool pressed = primary_button(style, button.c_str(), has_name);
     cancel_button(style, actions);
     if (has_name && (pressed || entered || double_clicked_)) {
+        path_ = with_extension(dialog, path_, suggestion);
         if (warned || !would_overwrite(dialog, saved_file)) {
-            actions.emplace_back(action_of(dialog, with_extension(dialog, path_)));
+            actions.emplace_back(action_of(dialog, path_));
         } else {
             warned_path_ = path_;
         }

@@ -47,6 +47,40 @@ TEST(WebPage, carries_a_run_a_lesson_or_the_students_copy) {
     EXPECT_TRUE(screen_as<app::AssignmentScreen>(ui).work().assignment().settings.is_for_students);
 }
 
+TEST(WebPage, gets_its_extension_and_is_listed_for_opening) {
+    const TempFolder folder;
+    Interface ui(packaged_in(folder));
+    ui.apply(app::SaveScenario{(ui.folder() / "run.json").string()}); // the dialogs now begin in this folder
+    const auto save_page_as = [&](const std::string& name) {
+        ui.apply(app::SaveWebPage{});
+        ui.run_frames(5);
+        ui.press("Ctrl A");
+        ui.type((ui.folder() / name).string());
+        ui.press("Enter");
+        ui.run_frames(5);
+    };
+    for (const char* name : {"week3", "week3.1", "week4.htm", "week3"})
+        save_page_as(name);
+    ASSERT_EQ(ui.view_state().dialog, app::Dialog::SaveText) << "it asks before it replaces week3.html";
+    ui.press("Enter");
+    ASSERT_EQ(ui.view_state().dialog, app::Dialog::None);
+    ui.apply(app::ShowDialog{app::Dialog::Open});
+    ui.run_frames(5);
+    for (const char* item : {"file_week3.html", "file_week3.1.html", "file_week4.htm"})
+        EXPECT_TRUE(ui.exists(item)) << item;
+}
+
+TEST(WebPage, is_recognized_as_the_students_copy_while_marking) {
+    const TempFolder folder;
+    Interface ui(packaged_in(folder));
+    const std::filesystem::path page = ui.folder() / "page.html";
+    ui.apply(app::OpenScenario{teacher_copy()});
+    save_as(ui, "teacher.save_page", page);
+    ui.click("teacher.to_marks");
+    ui.apply(app::OpenScenario{page.string()});
+    EXPECT_EQ(ui.view_state().notice.value_or(app::Notice{}).key, "marks.students_copy");
+}
+
 TEST(WebPage, a_build_without_the_blank_page_says_how_to_get_it) {
     const TempFolder folder;
     Interface ui(packaged_in(folder, false));

@@ -1,15 +1,18 @@
 // FileDialog and IdleInhibitor for Linux. Both call the XDG desktop portal, a service on D-Bus.
+#include "app/framework/file_types.h"
 #include "app/platform/desktop/os/idle_inhibitor.h"
 #include "app/platform/desktop/os/linux_library.h"
 #include "app/platform/desktop/os/native_file_dialog.h"
 
 #include <systemd/sd-bus.h>
 
+#include <algorithm>
 #include <charconv>
 #include <chrono>
 #include <cstdint>
 #include <filesystem>
 #include <utility>
+#include <vector>
 
 namespace app::os {
 
@@ -130,19 +133,32 @@ bool add_folder(sd_bus_message* message, const std::string& folder) {
            sd_bus_message_close_container(message) >= 0 && sd_bus_message_close_container(message) >= 0;
 }
 
-bool add_filter(sd_bus_message* message, const FileDialogRequest& request) {
-    constexpr const char* kType = "a(sa(us))";
-    const char* const kind = request.file_type_name.c_str();
-    // Each array is its length followed by its items. A filter is a name and an array of patterns, and the 0 before a
-    // pattern says that it is for file names.
-    if (request.dialog == Dialog::Open) {
-        return add_option(message, "filters", kType, 2, kind, 10, 0U, "*.json", 0U, "*.jsonl", 0U, "*.ndjson", 0U,
-                          "*.log", 0U, "*.out", 0U, "*.txt", 0U, "*.zip", 0U, "*.csv", 0U, "*.xlsx", 0U, "*.docx", "*",
-                          1, 0U, "*");
-    }
+// A filter is a name and an array of patterns. The 0 before a pattern says that it is for file names.
+bool add_filter(sd_bus_message* message, const std::string& name, const std::vector<std::string_view>& extensions) {
+    const auto add_pattern = [&](std::string_view extension) {
+        return sd_bus_message_append(message, "(us)", 0U, std::string("*").append(extension).c_str()) >= 0;
+    };
+    return sd_bus_message_open_container(message, 'r', "sa(us)") >= 0 &&
+           sd_bus_message_append(message, "s", name.c_str()) >= 0 &&
+           sd_bus_message_open_container(message, 'a', "(us)") >= 0 && std::ranges::all_of(extensions, add_pattern) &&
+           sd_bus_message_close_container(message) >= 0 && sd_bus_message_close_container(message) >= 0;
+}
+
+bool add_filters(sd_bus_message* message, const FileDialogRequest& request) {
     if (request.dialog == Dialog::SaveText) return true;
-    if (request.dialog == Dialog::Save) return add_option(message, "filters", kType, 1, kind, 1, 0U, "*.json");
-    return add_option(message, "filters", kType, 1, kind, 2, 0U, "*.png", 0U, "*.svg");
+    const auto add_each = [&] {
+        const std::string& name = request.file_type_name;
+        if (request.dialog == Dialog::Save) return add_filter(message, name, {".json"});
+        if (request.dialog != Dialog::Open) return add_filter(message, name, {".png", ".svg"});
+        return add_filter(message, name, {kOpenableExtensions.begin(), kOpenableExtensions.end()}) &&
+               add_filter(message, "*", {""});
+    };
+    return sd_bus_message_open_container(message, 'e', "sv") >= 0 &&
+           sd_bus_message_append(message, "s", "filters") >= 0 &&
+           sd_bus_message_open_container(message, 'v', "a(sa(us))") >= 0 &&
+           sd_bus_message_open_container(message, 'a', "(sa(us))") >= 0 && add_each() &&
+           sd_bus_message_close_container(message) >= 0 && sd_bus_message_close_container(message) >= 0 &&
+           sd_bus_message_close_container(message) >= 0;
 }
 
 bool add_options(sd_bus_message* message, const FileDialogRequest& request, const std::string& token) {
@@ -151,7 +167,7 @@ bool add_options(sd_bus_message* message, const FileDialogRequest& request, cons
     const std::string folder = path.parent_path().string();
     return sd_bus_message_open_container(message, 'a', "{sv}") >= 0 &&
            add_option(message, "handle_token", "s", token.c_str()) &&
-           add_option(message, "accept_label", "s", request.button.c_str()) && add_filter(message, request) &&
+           add_option(message, "accept_label", "s", request.button.c_str()) && add_filters(message, request) &&
            (name.empty() || add_option(message, "current_name", "s", name.c_str())) &&
            (folder.empty() || add_folder(message, folder)) && sd_bus_message_close_container(message) >= 0;
 }

@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <array>
 
+#include "app/framework/file_types.h"
 #include "app/platform/desktop/os/desktop.h"
 #include "app/platform/desktop/os/idle_inhibitor.h"
 #include "app/platform/desktop/os/native_file_dialog.h"
@@ -42,7 +43,12 @@ bool open_pipe(File& read_end, File& write_end, bool child_reads) {
 }
 
 std::wstring file_patterns(Dialog dialog, const std::wstring& extension) {
-    if (dialog == Dialog::Open) return L"*.json;*.jsonl;*.ndjson;*.log;*.out;*.txt;*.zip;*.csv;*.xlsx;*.docx";
+    if (dialog == Dialog::Open) {
+        std::string patterns;
+        for (const std::string_view openable : kOpenableExtensions)
+            patterns.append(patterns.empty() ? "*" : ";*").append(openable);
+        return to_wide(patterns);
+    }
     if (dialog == Dialog::Export || dialog == Dialog::ExportStage) return L"*.png;*.svg";
     return L'*' + extension;
 }
