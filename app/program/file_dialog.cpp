@@ -50,7 +50,7 @@ const FileDialogLabels* file_dialog_labels(Dialog dialog) {
 Action action_of(Dialog dialog, const std::string& path) {
     if (dialog == Dialog::Open) return OpenScenario{path};
     if (dialog == Dialog::SaveText) return SaveTextFile{path};
-    if (dialog == Dialog::Save) return SaveScenario{with_extension_if_unused(dialog, path, "run.json")};
+    if (dialog == Dialog::Save) return SaveScenario{path};
     return ExportPicture{.path = path, .timeline = dialog == Dialog::Export};
 }
 

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "app/framework/file_types.h"
 #include "app/framework/text/short_text.h"
 #include "app/play/files/open_link.h"
 #include "app/play/lesson/counterexample.h"
@@ -97,7 +98,8 @@ bool Program::open_desktop_dialog(Dialog dialog) {
 void Program::on_dialog_answer(const FileDialogAnswer& answer) {
     const Dialog dialog = std::exchange(view_state_.desktop_dialog, Dialog::None);
     if (dialog == Dialog::None) return;
-    if (answer.answer == FileDialogAnswer::Answer::Chosen) return apply(action_of(dialog, answer.path));
+    if (answer.answer == FileDialogAnswer::Answer::Chosen)
+        return apply(action_of(dialog, with_extension_if_unused(dialog, answer.path, suggested_path(dialog))));
     if (answer.answer == FileDialogAnswer::Answer::Cancelled) return;
     show_desktop_dialog_ = {}; // do not try again: the program's own dialog then appears without delay
     handle(ViewAction(ShowDialog{dialog}));

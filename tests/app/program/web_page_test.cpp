@@ -70,6 +70,16 @@ TEST(WebPage, gets_its_extension_and_is_listed_for_opening) {
         EXPECT_TRUE(ui.exists(item)) << item;
 }
 
+TEST(WebPage, gets_its_extension_after_the_dialog_of_the_desktop) {
+    const TempFolder folder;
+    auto setup = packaged_in(folder);
+    setup.open_desktop_dialog = [](const app::FileDialogRequest&) { return true; };
+    Interface ui(setup);
+    ui.apply(app::SaveWebPage{});
+    ui.apply(app::FileDialogAnswer{app::FileDialogAnswer::Answer::Chosen, (ui.folder() / "week3").string()});
+    EXPECT_TRUE(std::filesystem::exists(ui.folder() / "week3.html"));
+}
+
 TEST(WebPage, is_recognized_as_the_students_copy_while_marking) {
     const TempFolder folder;
     Interface ui(packaged_in(folder));
