@@ -159,7 +159,8 @@ bool can_judge(Property property, const sim::Config& config) {
     const bool commits = run.knows(sim::Detail::Commit);
     const bool votes = run.knows(sim::Detail::VotedFor);
     switch (property) {
-        case Property::ElectionSafety: return has_leader && with_term.size() >= enough_to_compare;
+        case Property::ElectionSafety:
+            return has_leader && !trace.has_unread_leader && with_term.size() >= enough_to_compare;
         case Property::LeaderAppendOnly: return has_leader && logs > 0;
         case Property::LogMatching: return compares_commands;
         case Property::LeaderCompleteness: return has_leader && commits && compares_logs;

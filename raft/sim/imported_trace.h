@@ -124,6 +124,7 @@ struct ImportedTrace {
     bool has_unread_commands = false;   // entries seem to have commands, but under an unknown key
     bool confirms_all_elections = true; // it reports the votes of a majority for every leader
     std::array<std::vector<LeaderReport>, raft::kMaxNodes> leader_reports; // by leader, sorted by time
+    bool has_unread_leader = false; // a line seems to name a leader, but under an unknown key
 
     // Returns the input with this event number, which must exist.
     const Input& input_at(std::uint64_t number) const {

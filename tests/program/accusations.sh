@@ -50,10 +50,11 @@ done
 expect 0 explain stale-member --at 1000 --why-not some_leader
 ! grep -q refused .out || fail "a later refusal is quoted: $(cat .out)"
 
-# A logger's own key is refused only if it hides a change.
-refused 'state-key-once.jsonl: line 11: state:' check state-key-once.jsonl
-check_variant 2 state-key-once.jsonl '1a {"node": "n2", "state": "Leader"}'
-has .err 'line 2: state:'
+# A logger's own key keeps a trace from passing only if it hides a leader.
+expect 1 check state-key-once.jsonl
+has .out "required, but not judged: election_safety"
+has .err 'the key "state" is ignored'
+check_variant 0 state-key-once.jsonl 's/"n3", "state"/"n1", "state"/'
 check_variant 0 state-key-once.jsonl 's/"state": "leader"/"state": "follower"/'
 check_variant 0 state-key-once.jsonl 's/"state": "leader"/"state": "busy"/'
 

@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "raft/file/import/trace_json.h"
-#include "raft/file/text/field.h"
 #include "raft/file/text/splitter.h"
 #include "raft/file/text/typed_text.h"
 #include "raft/sim/imported_trace.h"
@@ -41,16 +40,6 @@ bool is_similar(std::string_view a, std::string_view b) {
     return a.substr(common) == b.substr(common + 1); // skips the extra letter of the longer key
 }
 
-// Returns the value as text if it is a role, a term or an index, whichever `key` needs.
-std::optional<std::string> value_for(std::string_view key, const JsonValue& value) {
-    if (key == "term" || key == "commit" || key == "applied") return number_in(value);
-    const auto* text = std::get_if<std::string>(&value.value);
-    if (key != "role" || text == nullptr) return std::nullopt;
-    std::string role = normalize_name(*text);
-    if (role != "follower" && role != "candidate" && role != "leader") return std::nullopt;
-    return role;
-}
-
 } // namespace
 
 // The trace reader is case-sensitive, so "Role" counts as misspelt too.
@@ -74,7 +63,7 @@ void KeyInspector::inspect(const JsonValue& event) {
     const auto lacks = [object](std::string_view key) { return !key.empty() && !has_member(*object, key); };
     for (const JsonMember& member : *object) {
         const Meaning& meaning = meaning_of(member.key);
-        if (!misspelt_ && lacks(meaning.similar_to)) misspelt_ = {member.key, meaning.similar_to, event_count_};
+        if (!misspelt_ && lacks(meaning.similar_to)) misspelt_ = {member.key, meaning.similar_to};
         if (!synonym_ && lacks(meaning.synonym_of) && lacks("event")) synonym_ = {member.key, meaning.synonym_of};
         const auto* text = std::get_if<std::string>(&member.value.value);
         if (member.key == "event" && text != nullptr && meaning_of(*text).normalized == "appends_request")
@@ -85,28 +74,24 @@ void KeyInspector::inspect(const JsonValue& event) {
             if (const auto* entry = std::get_if<JsonValue::Object>(&element.value)) inspect_entry(*entry);
         }
     }
-    find_hidden_change(*object);
-    ++event_count_;
+    find_hidden_leader(*object);
 }
 
-void KeyInspector::find_hidden_change(const JsonValue::Object& event) {
+void KeyInspector::find_hidden_leader(const JsonValue::Object& event) {
     const auto node = std::ranges::find(event, "node", &JsonMember::key);
-    if (misspelt_ || node == event.end()) return;
+    if (hidden_leader_ || node == event.end()) return;
+    const bool may_hide_role = !has_member(event, "role") && !has_member(event, "event");
     for (const JsonMember& member : event) {
-        const std::string_view synonym_of = meaning_of(member.key).synonym_of;
-        const std::string key(synonym_of.empty() ? member.key : synonym_of);
-        const std::optional<std::string> value = value_for(key, member.value);
-        if (!value) continue;
-        std::map<std::string, std::string>& reported = values_[key];
-        const std::string name = compact_json(node->value);
-        if (synonym_of.empty()) {
-            reported[name] = *value;
-        } else if (!has_member(event, key) && !has_member(event, "event")) {
-            const bool is_new =
-                reported.contains(name) ? reported[name] != *value : *value != "follower" && *value != "0";
-            if (is_new) hidden_changes_.try_emplace(key, MisspeltKey{member.key, synonym_of, event_count_});
+        const auto* text = std::get_if<std::string>(&member.value.value);
+        if (text == nullptr) continue;
+        if (member.key == "role") {
+            roles_[compact_json(node->value)] = normalize_name(*text);
+        } else if (member.key == "event" && meaning_of(*text).normalized == "becomes_leader") {
+            roles_[compact_json(node->value)] = "leader";
+        } else if (may_hide_role && meaning_of(member.key).synonym_of == "role" && normalize_name(*text) == "leader" &&
+                   roles_[compact_json(node->value)] != "leader") {
+            hidden_leader_ = {member.key, "role"};
         }
-        if (!reported.empty() && hidden_changes_.contains(key)) misspelt_ = hidden_changes_.at(key);
     }
 }
 
@@ -116,7 +101,7 @@ void KeyInspector::find_command_key(const JsonValue::Object& object) {
         if (std::ranges::count(kCommandKeys, std::string_view(meaning_of(member.key).normalized)) > 0)
             command_key_ = member.key;
     }
-    if (command_key_ && !misspelt_) misspelt_ = {*command_key_, "op", event_count_};
+    if (command_key_ && !misspelt_) misspelt_ = {*command_key_, "op"};
 }
 
 void KeyInspector::inspect_entry(const JsonValue::Object& entry) {
@@ -137,19 +122,15 @@ std::optional<Problem> find_misspelt_key(std::string_view text) {
     if (!starts_trace(first_event(text))) return std::nullopt;
     EventSplitter events(text);
     KeyInspector keys;
-    std::vector<EventText> inspected;
     for (EventText event = events.next(); !event.text.empty(); event = events.next()) {
         const auto parsed = parse_json(event.text);
-        const auto* json = std::get_if<JsonValue>(&parsed);
-        if (json == nullptr || !std::holds_alternative<JsonValue::Object>(json->value)) continue;
-        keys.inspect(*json);
-        inspected.push_back(event);
+        if (const auto* json = std::get_if<JsonValue>(&parsed)) keys.inspect(*json);
         const std::optional<MisspeltKey>& key = keys.misspelt();
         if (!key) continue;
         const std::string message =
             key->meant == "op" ? "is not read, expected an entry's command under \"op\""
                                : "looks misspelt, expected \"" + std::string(key->meant) + "\" or a less similar name";
-        return locate_in_event({printable(key->written), message}, inspected[key->event]);
+        return locate_in_event({printable(key->written), message}, event);
     }
     return std::nullopt;
 }

@@ -19,7 +19,6 @@ RAFTARIUM_ABI_BEGIN
 struct MisspeltKey {
     std::string written;
     std::string_view meant;
-    std::size_t event = 0; // how many events were inspected before the one that has it
 };
 
 // Examines the keys of a trace, one event after the other.
@@ -28,10 +27,12 @@ class KeyInspector {
     void inspect(const JsonValue& event);
 
     // The first key that resembles a key such as "role" which its event lacks, or that stands for an entry's "op".
-    // A synonym counts too if it hides a change of a value that the trace otherwise reports under the right key.
     const std::optional<MisspeltKey>& misspelt() const { return misspelt_; }
     // The first key such as "commitIndex" in a line of state without "commit". A logger may mean something else by it.
     const std::optional<MisspeltKey>& synonym() const { return synonym_; }
+    // The first synonym, such as "state", that calls a node the leader although its last "role" does not.
+    const std::optional<MisspeltKey>& hidden_leader() const { return hidden_leader_; }
+
     // Returns an unknown key of entries that may hold their commands, or nullopt if no commands seem to be missed.
     std::optional<std::string> key_of_unread_commands() const;
 
@@ -42,17 +43,16 @@ class KeyInspector {
         std::string_view synonym_of; // the same
     };
 
-    void find_hidden_change(const JsonValue::Object& event);
+    void find_hidden_leader(const JsonValue::Object& event);
     void inspect_entry(const JsonValue::Object& entry);
     void find_command_key(const JsonValue::Object& object);
     const Meaning& meaning_of(const std::string& key);
 
     std::map<std::string, Meaning> meanings_; // cached, because every line repeats its keys
-    std::size_t event_count_ = 0;
-    std::map<std::string, std::map<std::string, std::string>> values_; // the latest, by key and then by node
-    std::map<std::string, MisspeltKey> hidden_changes_; // by the key that was meant: the first synonym with a new value
     std::optional<MisspeltKey> misspelt_;
     std::optional<MisspeltKey> synonym_;
+    std::optional<MisspeltKey> hidden_leader_;
+    std::map<std::string, std::string> roles_;     // the last one that each node has reported
     std::optional<std::string> command_key_;       // the first synonym of "op"
     std::optional<std::string> unknown_entry_key_; // the first other key of an entry without "op"
 };

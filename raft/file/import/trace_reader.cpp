@@ -453,7 +453,9 @@ void TraceReader::record_reported_entries(const raft::Node& node) {
 
 void TraceReader::note_ignored_keys() {
     std::vector<sim::TraceSource::Note>& notes = trace_.source.notes;
-    if (const auto& key = keys_.misspelt() ? keys_.misspelt() : keys_.synonym(); key && key->meant != "op") {
+    trace_.has_unread_leader = keys_.hidden_leader().has_value();
+    const auto& synonym = trace_.has_unread_leader ? keys_.hidden_leader() : keys_.synonym();
+    if (const auto& key = keys_.misspelt() ? keys_.misspelt() : synonym; key && key->meant != "op") {
         const std::vector names{printable(key->written), std::string(key->meant)};
         notes.push_back(
             {"misspelt_key", "the key \"" + names[0] + "\" is ignored; it may be meant as \"" + names[1] + '"', names});
