@@ -27,13 +27,39 @@ std::string shared_file_text(const nlohmann::json& root) {
     return root.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) + '\n';
 }
 
-// Returns null if the file is missing or damaged. A file that cannot be read may still hold work, so that is a problem.
-std::variant<nlohmann::json, FileProblem> read_shared_file(const std::string& path) {
-    if (!os::status_of(path)) return nlohmann::json();
+struct StoredJson {
+    std::string bytes;   // empty if the file is missing
+    nlohmann::json root; // null if the file is missing or is not JSON
+
+    bool is_damaged() const { return !bytes.empty() && !root.is_object(); }
+};
+
+// A file that cannot be opened may still hold work, so that is a problem.
+std::variant<StoredJson, FileProblem> read_shared_file(const std::string& path) {
+    if (!os::status_of(path)) return StoredJson{};
     auto bytes = read_whole_file(path);
     if (const auto* problem = std::get_if<FileProblem>(&bytes)) return *problem;
-    const auto text = file::decode_text(std::get<std::string>(std::move(bytes)));
-    return std::holds_alternative<std::string>(text) ? parse_user_json(std::get<std::string>(text)) : nlohmann::json();
+    StoredJson stored{std::get<std::string>(std::move(bytes)), nullptr};
+    const auto text = file::decode_text(stored.bytes);
+    if (const auto* decoded = std::get_if<std::string>(&text)) stored.root = parse_user_json(*decoded);
+    return stored;
+}
+
+bool file_has_bytes(const std::filesystem::path& path, const std::string& bytes) {
+    const auto read = read_whole_file(path.string());
+    return std::holds_alternative<std::string>(read) && std::get<std::string>(read) == bytes;
+}
+
+// Returns whether `merged` lacks a stored value that this version has skipped, or has read as another type. Such a
+// value is damaged, or comes from a newer version.
+bool drops_unread_value(const nlohmann::json& stored, const nlohmann::json& understood, const nlohmann::json& merged) {
+    if (stored.empty() || stored == merged) return false;
+    if (std::string_view(stored.type_name()) != understood.type_name()) return true;
+    if (!stored.is_object()) return false;
+    for (const auto& [key, value] : stored.items()) {
+        if (drops_unread_value(value, member_of(understood, key), member_of(merged, key))) return true;
+    }
+    return false;
 }
 
 // Writes the text to disk. The file gets its name with commit().
@@ -131,6 +157,21 @@ void SharedFile::sync() {
     problem_ = {"keeps changing, expected no other program to write it all the time"};
 }
 
+// The file is copied rather than renamed, because it may be a symbolic link or a mount point.
+std::optional<FileProblem> SharedFile::set_aside(const std::string& bytes) {
+    for (int number = 1;; ++number) {
+        std::filesystem::path copy = path_;
+        copy.replace_extension(".unreadable-" + std::to_string(number) + ".json");
+        if (!os::status_of(copy.string())) {
+            if (auto problem = write_user_file(copy, bytes)) return problem;
+        } else if (!file_has_bytes(copy, bytes)) { // a write that keeps failing must not make a copy at each try
+            continue;
+        }
+        set_aside_ = copy;
+        return std::nullopt;
+    }
+}
+
 // Returns false if another window has written the file between reading and writing.
 bool SharedFile::try_to_sync() {
     const nlohmann::json own = to_json();
@@ -141,16 +182,24 @@ bool SharedFile::try_to_sync() {
         if (has_changes) problem_ = *problem;
         return true;
     }
-    const nlohmann::json& stored = std::get<nlohmann::json>(contents);
+    const auto& on_disk = std::get<StoredJson>(contents);
+    const nlohmann::json& stored = on_disk.root;
     const nlohmann::json merged = merge_roots({*base_, own, stored});
-    if (merged != own) {
-        load(merged);
+    nlohmann::json understood = stored;
+    if (stored.is_object() && stored != *base_) {
+        load(stored);
+        understood = to_json();
+        if (merged != stored) load(merged);
         was_reloaded_ |= to_json() != own;
     }
     const bool has_vanished = was_stored_ && !stored.is_object();
     was_stored_ |= has_changes || stored.is_object();
-    if (has_changes || has_vanished) {
-        *base_ = stored; // until the write has succeeded
+    if (has_changes || has_vanished || on_disk.is_damaged()) {
+        // This is the base until the write has succeeded. If it had the values that load() skips, the next try would
+        // count them as removed.
+        *base_ = understood;
+        if (on_disk.is_damaged() || drops_unread_value(stored, understood, merged)) problem_ = set_aside(on_disk.bytes);
+        if (problem_) return true;
         // The slow part of the write comes before the last check, which leaves another window almost no time.
         auto replacement = prepare_replacement(path_, shared_file_text(merged));
         auto* output = std::get_if<os::AtomicFile>(&replacement);
@@ -159,6 +208,7 @@ bool SharedFile::try_to_sync() {
             output != nullptr ? output->commit() : std::get<std::string>(replacement);
         if (error) {
             problem_ = {*error};
+            set_aside_.reset(); // the try that replaces the file reports its copy
             return true;
         }
     }

@@ -1,5 +1,6 @@
 // A JSON file of the user that several windows or browser tabs change at the same time. Each window reads the file
-// before it writes, and adds only its own changes.
+// before it writes, and adds only its own changes. Before a write destroys anything that this version cannot read, the
+// file is set aside as a copy.
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>
@@ -49,6 +50,8 @@ class SharedFile {
     bool has_changed_on_disk() const;
     // Returns whether sync() has adopted changes of other windows since the last call.
     bool take_was_reloaded() { return std::exchange(was_reloaded_, false); }
+    // Returns the path of the copy, if sync() has set the file aside since the last call.
+    std::optional<std::filesystem::path> take_set_aside() { return std::exchange(set_aside_, std::nullopt); }
 
     // Merges three texts of this file. A browser needs this, because each of its tabs works on a copy of the file.
     std::string merge_texts(std::string_view base, std::string_view own, std::string_view stored) const;
@@ -62,11 +65,13 @@ class SharedFile {
 
     nlohmann::json merge_roots(const JsonVersions& root) const;
     bool try_to_sync();
+    std::optional<FileProblem> set_aside(const std::string& bytes);
 
     std::filesystem::path path_;
     std::unique_ptr<nlohmann::json> base_; // null before the first sync()
     std::optional<os::FileStatus> status_; // of the file, when it was last read
     std::optional<FileProblem> problem_;
+    std::optional<std::filesystem::path> set_aside_;
     bool was_reloaded_ = false;
     bool was_stored_ = false; // the file has existed, so it is written again if it is deleted or damaged
 };

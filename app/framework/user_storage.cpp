@@ -39,4 +39,11 @@ std::string UserStorage::write_error() const {
     return {};
 }
 
+std::optional<std::filesystem::path> UserStorage::take_set_aside() {
+    for (SharedFile* file : files_) {
+        if (auto copy = file->take_set_aside()) return copy;
+    }
+    return std::nullopt;
+}
+
 } // namespace app

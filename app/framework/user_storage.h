@@ -27,6 +27,8 @@ class UserStorage {
     bool is_failing() const { return is_volatile_ || !write_error().empty(); }
     // Returns "PATH: MESSAGE" for a file that cannot be written, or an empty text.
     std::string write_error() const;
+    // See SharedFile::take_set_aside. Each call returns one file.
+    std::optional<std::filesystem::path> take_set_aside();
 
   private:
     std::vector<SharedFile*> files_;

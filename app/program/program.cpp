@@ -216,6 +216,7 @@ void Program::frame(double seconds) {
     if (search_) continue_search();
     const double elapsed = std::clamp(seconds, 0.0, kMaxFrameSeconds);
     refresh_storage(elapsed);
+    report_file_set_aside();
     Screen& top = *stack_.back().screen;
     advance(elapsed);
     top.tick(style(), elapsed);
@@ -281,6 +282,14 @@ bool Program::refresh_storage(double seconds) {
     if (is_new_error && !screen().storage_warning()) show_error(view_state_, "error.storage", error);
     reported_write_error_ = error;
     return has_changed;
+}
+
+// The window has room for one notice, so each file waits until no error is shown.
+void Program::report_file_set_aside() {
+    if (view_state_.notice && view_state_.notice->is_error) return;
+    std::optional<std::filesystem::path> path = storage_.take_set_aside();
+    if (!path) path = play_.autosave.take_set_aside();
+    if (path) show_error(view_state_, "error.set_aside", path->string());
 }
 
 double Program::seconds_until_change() const {

@@ -110,6 +110,7 @@ class Program {
     void draw_window(double seconds, Actions& actions);
     void advance(double seconds);
     bool refresh_storage(double seconds);
+    void report_file_set_aside();
     void delay_input_on_focus_change();
     std::string suggested_path(Dialog dialog) const;
     Style style() const;

@@ -251,7 +251,7 @@ namespace {
 
 // Makes the autosave file the newest earlier run. If there are too many, the oldest is deleted. If a file cannot be
 // moved, the autosave file stays where it is.
-void set_aside(const std::filesystem::path& autosave) {
+std::error_code set_aside(const std::filesystem::path& autosave) {
     // Find the first free number, then move the newer files up by one.
     int free_age = 1;
     std::error_code error;
@@ -259,8 +259,9 @@ void set_aside(const std::filesystem::path& autosave) {
         ++free_age;
     for (int age = free_age; age > 0; --age) {
         std::filesystem::rename(autosave_path(autosave, age - 1), autosave_path(autosave, age), error);
-        if (error) return;
+        if (error) break;
     }
+    return error;
 }
 
 } // namespace
@@ -305,14 +306,20 @@ std::optional<FileProblem> Autosave::close(const Session& session) {
     return write(scenario);
 }
 
-// The run in the autosave file becomes an earlier run, unless it has neither inputs nor bookmarks.
-void Autosave::set_aside_unless_empty() {
-    bool has_work = writer_.input_count() > 0 && is_own_file(writer_.file()); // this saves reading a long run
-    if (!has_work) {
-        const auto saved = writer_.load_last();
-        has_work = saved && (!file::current_inputs(*saved).empty() || !saved->bookmarks.empty());
+// The run in the autosave file becomes an earlier run, unless it has neither inputs nor bookmarks. So does a file that
+// cannot be read, because a newer version may have written it. Returns a problem if such a file is still in the way.
+std::optional<FileProblem> Autosave::set_aside_unless_empty() {
+    const std::optional<os::FileStatus> status = os::status_of(writer_.file().string());
+    if (!status || status->kind != os::FileStatus::Kind::Regular || status->size == 0) return std::nullopt;
+    if (writer_.input_count() > 0 && is_own_file(writer_.file())) { // this saves reading a long run
+        set_aside(writer_.file());
+    } else if (const auto saved = writer_.load_last()) {
+        if (!file::current_inputs(*saved).empty() || !saved->bookmarks.empty()) set_aside(writer_.file());
+    } else {
+        if (const std::error_code error = set_aside(writer_.file())) return FileProblem{error.message()};
+        unreadable_run_ = autosave_path(writer_.file(), 1);
     }
-    if (has_work) set_aside(writer_.file());
+    return std::nullopt;
 }
 
 // The size and the time of a file stay the same when another window renames it, even in a browser.
@@ -324,7 +331,9 @@ bool Autosave::is_own_file(const std::filesystem::path& path) const {
 
 std::optional<FileProblem> Autosave::write(const file::Scenario& scenario) {
     const bool holds_other_run = own_status_ && !is_own_file(writer_.file());
-    if (holds_other_run) set_aside_unless_empty();
+    if (holds_other_run) {
+        if (auto problem = set_aside_unless_empty()) return problem;
+    }
     if (auto problem = writer_.save(scenario)) return problem;
     if (holds_other_run) {
         // The other window has set this run aside. Without this, two windows would fill the list with their copies.
@@ -339,7 +348,7 @@ std::optional<FileProblem> Autosave::write(const file::Scenario& scenario) {
 
 std::optional<FileProblem> Autosave::save(const Session& session) {
     if (!records(session)) {
-        set_aside_unless_empty();
+        if (auto problem = set_aside_unless_empty()) return report_once(std::move(problem));
         run_ = session.run().identity(0);
         own_status_.reset();
         refresh_earlier(session);
@@ -359,8 +368,11 @@ std::optional<FileProblem> Autosave::save(const Session& session) {
         return std::nullopt;
     }
 
-    auto problem = write(session.scenario());
-    // Report the problem only once, until saving works again.
+    return report_once(write(session.scenario()));
+}
+
+// A problem is reported only once, until saving works again.
+std::optional<FileProblem> Autosave::report_once(std::optional<FileProblem> problem) {
     const bool was_reported = problem_reported_;
     problem_reported_ = problem.has_value();
     if (was_reported) return std::nullopt;

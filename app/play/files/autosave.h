@@ -135,16 +135,21 @@ class Autosave {
     const std::vector<EarlierRun>& earlier() const { return earlier_; }
     void refresh_earlier(const Session& session);
 
+    // Returns the new path of an autosave file that could not be read, if one has been set aside since the last call.
+    std::optional<std::filesystem::path> take_set_aside() { return std::exchange(unreadable_run_, std::nullopt); }
+
     const AutosaveFile& writer() const { return writer_; }
 
   private:
-    void set_aside_unless_empty();
+    std::optional<FileProblem> set_aside_unless_empty();
+    std::optional<FileProblem> report_once(std::optional<FileProblem> problem);
     bool is_own_file(const std::filesystem::path& path) const;
     std::optional<FileProblem> write(const file::Scenario& scenario);
 
     AutosaveFile writer_;
     std::optional<os::FileStatus> own_status_; // of the file that this window has last written, or found at the start
     std::vector<EarlierRun> earlier_;
+    std::optional<std::filesystem::path> unreadable_run_;
     history::Identity run_; // identifies the saved run; default: the file is from the last session
     std::optional<file::Scenario> offered_;
     history::Identity inputs_identity_;

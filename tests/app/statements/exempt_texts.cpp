@@ -26,7 +26,7 @@ const Registration kExemptTexts([](Registry& registry) {
     // About files and links, and about what the user has typed or selected.
     registry.general_texts({
         "error.browser_cannot_read", "error.export", "error.link", "error.link_part", "error.no_opener", "error.open",
-        "error.no_blank_page", "error.paste", "error.recording", "error.save", "error.settings", "error.storage", "error.unsound",
+        "error.no_blank_page", "error.paste", "error.recording", "error.save", "error.set_aside", "error.settings", "error.storage", "error.unsound",
         "file.replaces", "film.hint", "film.lasts", "film.lasts_longer", "film.no_name", "film.records",
         "futures.deleted", "futures.deleted.finger", "gesture.held", "keys.why_select", "lab.refused",
         "lab.refused_cluster", "lab.refused_fixed", "lab.refused_timers", "setup.empty", "setup.no_number",

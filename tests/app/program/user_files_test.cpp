@@ -1,0 +1,76 @@
+// All files of the user are kept in one way, which loses nothing to damage, a newer version or a second window.
+#include <gmock/gmock.h>
+#include <nlohmann/json.hpp>
+
+#include "app/homework/ui/new_challenge_screen.h"
+#include "app/teach/plan_library.h"
+#include "tests/app/homework/homework_helpers.h"
+#include "tests/app/homework/sample_class.h"
+
+namespace app_tests::practice_helpers {
+namespace {
+
+// Destroying an interface is like a crash, because it gets no chance to save.
+Setup window_of_user(const TempFolder& folder) {
+    return {.scenario = quiet_scenario(), .folder = folder.path()};
+}
+
+void expect_set_aside(Interface& ui, const std::filesystem::path& copy, std::string_view contents) {
+    EXPECT_EQ(read_text_file(copy), contents);
+    ASSERT_TRUE(ui.view_state().notice) << copy;
+    EXPECT_THAT(app::text_of(*ui.view_state().notice, ui.program().catalog()), testing::HasSubstr(copy.string()));
+    ui.apply(app::DismissNotice{});
+}
+
+TEST(UserFiles, answers_that_were_cut_short_are_set_aside_with_a_notice) {
+    const TempFolder folder;
+    const auto state = folder.path() / "state";
+    for (const std::string number : {"1", "2"}) {
+        const std::string cut_short = R"({"work":{"5f0c21aa-93be7d10 ann":{"answers":{"repair":[")" + number;
+        app::write_user_file(state / "practice.json", cut_short);
+        Interface ui(window_of_user(folder));
+        expect_set_aside(ui, state / ("practice.unreadable-" + number + ".json"), cut_short);
+        open_as_file(ui, "students.json", app::student_copy(assignment_in(teacher_copy())));
+        sign_in(ui, "Ann");
+        EXPECT_THAT(app::PracticeProgress(state / "practice.json").homework(), testing::SizeIs(1));
+    }
+    EXPECT_FALSE(Interface(window_of_user(folder)).view_state().notice);
+}
+
+TEST(UserFiles, a_damaged_file_stays_if_it_cannot_be_set_aside) {
+    const TempFolder folder;
+    const auto file = folder.path() / (std::string(245, 'a') + ".json"); // the name of the copy is too long
+    ASSERT_FALSE(app::write_user_file(file, "{"));
+    app::PracticeProgress progress(file);
+    progress.set_homework({"one"});
+    progress.sync();
+    EXPECT_TRUE(progress.problem());
+    EXPECT_EQ(read_text_file(file), "{");
+}
+
+TEST(UserFiles, values_of_a_newer_version_stay_or_are_set_aside) {
+    const TempFolder folder;
+    const auto file = folder.path() / "practice.json";
+    app::write_user_file(file, R"({"badges": [1], "work": {"ann": {"answers": {}, "notes": "mine"}}})");
+    app::PracticeProgress progress(file);
+    progress.edit("bob").answers["a"] = {"1"};
+    progress.sync();
+    EXPECT_FALSE(progress.take_set_aside());
+    const std::string before = read_text_file(file);
+    EXPECT_THAT(before, testing::AllOf(testing::HasSubstr("badges"), testing::HasSubstr("mine")));
+    progress.edit("ann").answers["a"] = {"1"};
+    progress.sync();
+    EXPECT_EQ(read_text_file(progress.take_set_aside().value()), before);
+}
+
+TEST(UserFiles, a_recording_of_a_newer_version_is_set_aside) {
+    const TempFolder folder;
+    const std::string newer = R"({"raftarium": 999})";
+    app::write_user_file(folder.path() / "state" / "last.json", newer);
+    Interface ui(window_of_user(folder));
+    ui.apply(app::ApplyInputs{sim::Kill{0}});
+    expect_set_aside(ui, folder.path() / "state" / "last.1.json", newer);
+}
+
+} // namespace
+} // namespace app_tests::practice_helpers
