@@ -23,8 +23,9 @@ std::set<std::string> keys_of_either_side(const JsonVersions& versions) {
 }
 
 // A name that comes from a file may not be UTF-8; without `replace`, dump() would throw.
-std::string shared_file_text(const nlohmann::json& root) {
-    return root.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) + '\n';
+std::string shared_file_text(const nlohmann::json& root, SharedFile::Layout layout) {
+    const int indent = layout == SharedFile::Layout::Indented ? 2 : -1;
+    return root.dump(indent, ' ', false, nlohmann::json::error_handler_t::replace) + '\n';
 }
 
 struct StoredJson {
@@ -128,7 +129,7 @@ nlohmann::json merge_maxima(const JsonVersions& versions) {
 
 // --- The file ---
 
-SharedFile::SharedFile(std::filesystem::path path) : path_(std::move(path)) {}
+SharedFile::SharedFile(std::filesystem::path path, Layout layout) : path_(std::move(path)), layout_(layout) {}
 
 SharedFile::~SharedFile() = default;
 
@@ -143,7 +144,8 @@ nlohmann::json SharedFile::merge_roots(const JsonVersions& root) const {
 }
 
 std::string SharedFile::merge_texts(std::string_view base, std::string_view own, std::string_view stored) const {
-    return shared_file_text(merge_roots({parse_user_json(base), parse_user_json(own), parse_user_json(stored)}));
+    return shared_file_text(merge_roots({parse_user_json(base), parse_user_json(own), parse_user_json(stored)}),
+                            layout_);
 }
 
 void SharedFile::sync() {
@@ -201,7 +203,7 @@ bool SharedFile::try_to_sync() {
         if (on_disk.is_damaged() || drops_unread_value(stored, understood, merged)) problem_ = set_aside(on_disk.bytes);
         if (problem_) return true;
         // The slow part of the write comes before the last check, which leaves another window almost no time.
-        auto replacement = prepare_replacement(path_, shared_file_text(merged));
+        auto replacement = prepare_replacement(path_, shared_file_text(merged, layout_));
         auto* output = std::get_if<os::AtomicFile>(&replacement);
         if (output != nullptr && has_changed_on_disk()) return false;
         const std::optional<std::string> error =

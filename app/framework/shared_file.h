@@ -33,8 +33,10 @@ nlohmann::json merge_maxima(const JsonVersions& versions);
 // A derived class holds the contents, and calls sync() at the end of its constructor and after each change.
 class SharedFile {
   public:
+    enum class Layout : std::uint8_t { Compact, Indented };
+
     // With an empty path, nothing is persisted.
-    explicit SharedFile(std::filesystem::path path);
+    explicit SharedFile(std::filesystem::path path, Layout layout = Layout::Compact);
     SharedFile(const SharedFile&) = delete;
     SharedFile& operator=(const SharedFile&) = delete;
     virtual ~SharedFile();
@@ -68,6 +70,7 @@ class SharedFile {
     std::optional<FileProblem> set_aside(const std::string& bytes);
 
     std::filesystem::path path_;
+    Layout layout_;
     std::unique_ptr<nlohmann::json> base_; // null before the first sync()
     std::optional<os::FileStatus> status_; // of the file, when it was last read
     std::optional<FileProblem> problem_;

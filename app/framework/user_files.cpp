@@ -26,20 +26,27 @@ bool SavedFile::is_changed_externally() const {
     return current_stamp && current_stamp != stamp_;
 }
 
-RecentFiles::RecentFiles(std::filesystem::path file) : file_(std::move(file)) {
-    read();
+RecentFiles::RecentFiles(std::filesystem::path file) : SharedFile(std::move(file), Layout::Indented) {
     refresh();
 }
 
-// If the file has no list, the one in memory stays.
-void RecentFiles::read() {
-    const nlohmann::json root = read_user_json(file_);
-    if (!member_of(root, kFiles).is_array()) return;
+nlohmann::json RecentFiles::to_json() const {
+    return {{kFiles, paths_}};
+}
+
+void RecentFiles::load(const nlohmann::json& root) {
     paths_ = strings_in(member_of(root, kFiles));
     if (paths_.size() > kMaxRecentFiles) paths_.resize(kMaxRecentFiles);
 }
 
+nlohmann::json RecentFiles::merge(const JsonVersions& root) const {
+    nlohmann::json merged = merge_members(root);
+    merged[kFiles] = merge_string_lists(root.member(kFiles));
+    return merged;
+}
+
 void RecentFiles::refresh() {
+    sync();
     existing_.clear();
     for (const std::string& path : paths_) {
         std::error_code error;
@@ -56,7 +63,7 @@ void RecentFiles::refresh() {
 }
 
 std::optional<FileProblem> RecentFiles::add(const std::string& path) {
-    read(); // another window may have added some
+    sync(); // a merge would put the newest files of other windows last
     std::error_code error;
     // The C++ library does not know that a network path of Windows is absolute.
     const std::string absolute =
@@ -66,14 +73,10 @@ std::optional<FileProblem> RecentFiles::add(const std::string& path) {
     paths_.insert(paths_.begin(), absolute);
     if (paths_.size() > kMaxRecentFiles) paths_.resize(kMaxRecentFiles);
     refresh();
-    if (file_.empty()) return std::nullopt;
-    const nlohmann::json root{{kFiles, paths_}};
-    const std::string text = root.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
-    auto problem = write_user_file(file_, text);
     const bool was_already_reported = problem_reported_;
-    problem_reported_ = problem.has_value();
+    problem_reported_ = problem().has_value();
     if (was_already_reported) return std::nullopt;
-    return problem;
+    return problem();
 }
 
 } // namespace app

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "app/framework/action.h"
+#include "app/framework/shared_file.h"
 #include "app/system/file_system.h"
 #include "app/system/os/system.h"
 
@@ -46,7 +47,7 @@ struct RecentFile {
 
 // The files that the user most recently opened or saved, persisted across launches. Missing files stay in the list but
 // are hidden, since they may be on an unmounted disk.
-class RecentFiles {
+class RecentFiles final : public SharedFile {
   public:
     // With an empty path, nothing is persisted.
     explicit RecentFiles(std::filesystem::path file);
@@ -54,16 +55,17 @@ class RecentFiles {
     // The files that exist, the newest first.
     const std::vector<RecentFile>& existing() const { return existing_; }
 
-    // Checks again which files exist.
+    // Synchronizes the list with other windows, and checks again which files exist.
     void refresh();
 
     // Moves a file to the front of the list. Returns a problem only if the previous call had none.
     std::optional<FileProblem> add(const std::string& path);
 
   private:
-    void read();
+    nlohmann::json to_json() const override;
+    void load(const nlohmann::json& root) override;
+    nlohmann::json merge(const JsonVersions& root) const override;
 
-    std::filesystem::path file_;
     std::vector<std::string> paths_;
     std::vector<RecentFile> existing_;
     bool problem_reported_ = false;

@@ -28,6 +28,8 @@ constexpr const char* kDark = "dark";
 // The settings whose defaults come from the system.
 constexpr std::array kSystemSettings{"language", "theme", "reduced_motion"};
 
+constexpr const char* kTabsKey = "tabs";
+constexpr const char* kWindowKey = "window";
 constexpr const char* kMaximized = "maximised";
 constexpr const char* kFullScreen = "full_screen";
 
@@ -88,32 +90,32 @@ void read_member(Settings& settings, WindowGeometry Settings::*window, const nlo
                         .full_screen = state == kFullScreen};
 }
 
-nlohmann::ordered_json json_of(const Settings& settings, Tab Settings::*tab) {
+nlohmann::json json_of(const Settings& settings, Tab Settings::*tab) {
     return kTabNames[static_cast<std::size_t>(settings.*tab)];
 }
 
-nlohmann::ordered_json json_of(const Settings& settings, TabSet Settings::*tabs) {
-    nlohmann::ordered_json json = nlohmann::ordered_json::array();
+nlohmann::json json_of(const Settings& settings, TabSet Settings::*tabs) {
+    nlohmann::json json = nlohmann::json::array();
     for (int tab = 0; tab < kTabCount; ++tab) {
         if ((settings.*tabs).contains(static_cast<Tab>(tab))) json.push_back(kTabNames[static_cast<std::size_t>(tab)]);
     }
     return json;
 }
 
-nlohmann::ordered_json json_of(const Settings& settings, WindowGeometry Settings::*window) {
+nlohmann::json json_of(const Settings& settings, WindowGeometry Settings::*window) {
     const WindowGeometry& geometry = settings.*window;
-    nlohmann::ordered_json json{{"at", {geometry.x, geometry.y, geometry.width, geometry.height}}};
+    nlohmann::json json{{"at", {geometry.x, geometry.y, geometry.width, geometry.height}}};
     if (geometry.full_screen || geometry.maximized) json["state"] = geometry.full_screen ? kFullScreen : kMaximized;
     return json;
 }
 
-nlohmann::ordered_json json_of(const Settings& settings, bool Settings::*flag) {
+nlohmann::json json_of(const Settings& settings, bool Settings::*flag) {
     if (flag == kTheme) return settings.*flag ? kDark : kLight;
     return settings.*flag;
 }
 
 template <class Value>
-nlohmann::ordered_json json_of(const Settings& settings, Value Settings::*member) {
+nlohmann::json json_of(const Settings& settings, Value Settings::*member) {
     return settings.*member;
 }
 
@@ -130,9 +132,9 @@ void for_each_setting(Callback callback) {
     callback("pressed_keys", &Settings::pressed_keys);
     callback("folded", &Settings::panels_hidden);
     callback("timeline", &Settings::timeline);
-    callback("tabs", &Settings::tabs);
+    callback(kTabsKey, &Settings::tabs);
     callback("tab", &Settings::tab);
-    callback("window", &Settings::window);
+    callback(kWindowKey, &Settings::window);
     callback("both_languages", &Settings::both_languages);
     callback("ask_first", &Settings::ask_first);
     callback("words_per_minute", &Settings::words_per_minute);
@@ -141,14 +143,19 @@ void for_each_setting(Callback callback) {
     callback("has_partitioned", &Settings::has_partitioned);
 }
 
-nlohmann::ordered_json json_of(const Settings& settings) {
-    nlohmann::ordered_json root;
+nlohmann::json json_of(const Settings& settings) {
+    nlohmann::json root;
     for_each_setting([&](const char* name, auto member) { root[name] = json_of(settings, member); });
     return root;
 }
 
-std::string settings_file_text(const nlohmann::ordered_json& root) {
-    return root.dump(2) + "\n";
+// Adds the settings that `root` lacks, except for those that follow the system.
+nlohmann::json completed_settings(const nlohmann::json& root, const Settings& defaults) {
+    nlohmann::json completed = json_of(defaults);
+    for (const char* name : kSystemSettings)
+        completed.erase(name);
+    if (root.is_object()) completed.update(root);
+    return completed;
 }
 
 } // namespace
@@ -201,36 +208,57 @@ Settings read_settings(std::string_view json, const Settings& defaults, const La
 }
 
 std::string write_settings(const Settings& settings) {
-    return settings_file_text(json_of(settings));
+    return json_of(settings).dump(2) + "\n";
 }
 
-// A setting that follows the system is written only if the user has chosen it, now or in an earlier session.
-std::string SettingsFile::text_to_save() const {
-    const nlohmann::json old = read_user_json(file_);
-    nlohmann::ordered_json root = json_of(saved_);
-    for (const char* name : kSystemSettings) {
-        if (chosen_.contains(name)) continue;
-        if (old.contains(name) && old[name].is_primitive()) {
-            root[name] = old[name];
-        } else {
-            root.erase(name);
-        }
-    }
-    return settings_file_text(root);
+SettingsFile::SettingsFile(Settings current, Settings saved, std::filesystem::path file)
+    : SharedFile(std::move(file), Layout::Indented),
+      current_(std::move(current)),
+      initial_(std::move(saved)),
+      stored_(std::make_unique<nlohmann::json>(completed_settings(nullptr, initial_))) {
+    sync();
+}
+
+SettingsFile::~SettingsFile() = default;
+
+nlohmann::json SettingsFile::to_json() const {
+    return *stored_;
+}
+
+void SettingsFile::load(const nlohmann::json& root) {
+    *stored_ = completed_settings(root, initial_);
+}
+
+nlohmann::json SettingsFile::merge(const JsonVersions& root) const {
+    // Two tabs may both have created the file. The defaults that they have written are not changes.
+    const nlohmann::json base = completed_settings(root.base, initial_);
+    const nlohmann::json stored = completed_settings(root.stored, initial_);
+    const JsonVersions versions{base, root.own, stored};
+    nlohmann::json merged = merge_members(versions);
+    if (const JsonVersions tabs = versions.member(kTabsKey); tabs.has_own_change())
+        merged[kTabsKey] = merge_string_lists(tabs);
+    // The position of one window does not go with the state of another.
+    if (const JsonVersions window = versions.member(kWindowKey); window.has_own_change())
+        merged[kWindowKey] = window.own;
+    return merged;
 }
 
 std::optional<FileProblem> SettingsFile::apply(const SettingsAction& action, const Languages& languages) {
     const Settings before = current_;
     app::apply(current_, action, languages);
-    if (std::holds_alternative<RememberGesture>(action) && current_ == before) return std::nullopt;
+    if (current_ == before) return std::nullopt;
+    // The new value counts as a change only if it differs from what was read last, so that must be up to date.
+    if (has_changed_on_disk()) sync();
     // Save only the setting that the user changed, not those from the command line or a link.
-    for_each_setting([&](const char* name, auto member) {
+    for_each_setting([&](std::string_view name, auto member) {
         if (current_.*member == before.*member) return;
-        saved_.*member = current_.*member;
-        chosen_.insert(name);
+        const nlohmann::json chosen = json_of(current_, member);
+        nlohmann::json& stored = (*stored_)[std::string(name)];
+        // The tabs that another window has opened stay in the list.
+        stored = name == kTabsKey ? merge_string_lists({nlohmann::json(), chosen, stored}) : chosen;
     });
-    if (file_.empty()) return std::nullopt;
-    return write_user_file(file_, text_to_save());
+    sync();
+    return problem();
 }
 
 } // namespace app

@@ -3,12 +3,12 @@
 
 #include <filesystem>
 #include <optional>
-#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
 
 #include "app/framework/action.h"
+#include "app/framework/shared_file.h"
 #include "app/framework/text/languages.h"
 #include "app/system/file_system.h"
 
@@ -58,11 +58,13 @@ std::string write_settings(const Settings& settings);
 // The current settings and those stored in settings.json. They differ if the command line or a link overrides a
 // setting, which lasts for one session only. The language, the theme and reduced motion follow the system until the
 // user chooses them, so the file leaves them out until then.
-class SettingsFile {
+//
+// A window does not take over what another one stores, because one of them may be on a projector.
+class SettingsFile final : public SharedFile {
   public:
     // `saved` holds the settings in the file. With an empty path, nothing is persisted.
-    SettingsFile(Settings current, Settings saved, std::filesystem::path file)
-        : current_(std::move(current)), saved_(std::move(saved)), file_(std::move(file)) {}
+    SettingsFile(Settings current, Settings saved, std::filesystem::path file);
+    ~SettingsFile() override;
 
     const Settings& current() const { return current_; }
 
@@ -72,12 +74,13 @@ class SettingsFile {
     std::optional<FileProblem> apply(const SettingsAction& action, const Languages& languages);
 
   private:
-    std::string text_to_save() const;
+    nlohmann::json to_json() const override;
+    void load(const nlohmann::json& root) override;
+    nlohmann::json merge(const JsonVersions& root) const override;
 
     Settings current_;
-    Settings saved_;
-    std::filesystem::path file_;
-    std::set<std::string_view> chosen_; // the names of the settings that the user has changed in this session
+    Settings initial_; // supplies the settings that the file lacks
+    std::unique_ptr<nlohmann::json> stored_;
 };
 
 } // namespace app

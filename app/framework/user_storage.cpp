@@ -10,6 +10,11 @@ constexpr double kSecondsBetweenWriteRetries = 2;
 
 } // namespace
 
+void UserStorage::add(SharedFile& file) {
+    files_.push_back(&file);
+    work_files_.push_back(&file);
+}
+
 const SharedFile* UserStorage::find(const std::filesystem::path& path) const {
     const auto found = std::ranges::find(files_, path, &SharedFile::path);
     return found == files_.end() ? nullptr : *found;
@@ -20,7 +25,7 @@ bool UserStorage::refresh(double seconds) {
     const bool retries = seconds_since_retry_ >= kSecondsBetweenWriteRetries;
     if (retries) seconds_since_retry_ = 0;
     bool has_changed = false;
-    for (SharedFile* file : files_) {
+    for (SharedFile* file : work_files_) {
         if (file->has_changed_on_disk() || (retries && file->problem())) file->sync();
         has_changed |= file->take_was_reloaded();
     }
@@ -33,7 +38,7 @@ double UserStorage::seconds_until_retry() const {
 }
 
 std::string UserStorage::write_error() const {
-    for (const SharedFile* file : files_) {
+    for (const SharedFile* file : work_files_) {
         if (file->problem()) return file->path().string() + ": " + file->problem()->message;
     }
     return {};

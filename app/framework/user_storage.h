@@ -10,7 +10,10 @@ namespace app {
 class UserStorage {
   public:
     // The file must stay alive as long as this object is used.
-    void add(SharedFile& file) { files_.push_back(&file); }
+    void add(SharedFile& file);
+    // Adds a file that holds no work, such as the settings. It is read only when its owner calls sync(), and a failure
+    // to write it is no reason to warn of lost work.
+    void add_preferences(SharedFile& file) { files_.push_back(&file); }
     // Returns nullptr if the path is not that of a shared file.
     const SharedFile* find(const std::filesystem::path& path) const;
 
@@ -32,6 +35,7 @@ class UserStorage {
 
   private:
     std::vector<SharedFile*> files_;
+    std::vector<SharedFile*> work_files_; // a subset of files_
     double seconds_since_retry_ = 0;
     bool is_volatile_ = false;
 };

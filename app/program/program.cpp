@@ -46,6 +46,8 @@ Program::Program(Startup startup)
       workspace_{startup.assets, startup.folders, languages_, settings(), storage_,
                  lessons_,       course_,         features(), shared_},
       play_(shared_.emplace<PlayState>(workspace_, startup.offers_last_run)) {
+    storage_.add_preferences(settings_);
+    storage_.add_preferences(recent_files_);
     storage_.add(lessons_);
     storage_.set_is_volatile(startup.lacks_user_folder);
     play_.run = std::make_shared<RunScreen>(workspace_);

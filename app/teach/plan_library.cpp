@@ -97,14 +97,26 @@ std::optional<LecturePosition> read_position(const std::string& plan, std::strin
     return position;
 }
 
-LastLecture::LastLecture(std::filesystem::path file) : file_(std::move(file)) {
-    const nlohmann::json root = read_user_json(file_);
+nlohmann::json LastLecture::to_json() const {
+    if (!position_) return nlohmann::json::object();
+    return {{"plan", position_->plan}, {"position", position_parameters(*position_)}, {"running_at", running_at_}};
+}
+
+// A position means nothing in the plan of another window, so all members of this window win.
+nlohmann::json LastLecture::merge(const JsonVersions& root) const {
+    nlohmann::json merged = merge_members(root);
+    merged.update(root.own);
+    return merged;
+}
+
+void LastLecture::load(const nlohmann::json& root) {
+    position_.reset();
     const nlohmann::json& plan = member_of(root, "plan");
     const nlohmann::json& position = member_of(root, "position");
     const nlohmann::json& running_at = member_of(root, "running_at");
     if (plan.is_string() && position.is_string())
         position_ = read_position(plan.get<std::string>(), position.get<std::string>());
-    if (running_at.is_number_integer()) running_at_ = running_at.get<std::time_t>();
+    running_at_ = running_at.is_number_integer() ? running_at.get<std::time_t>() : 0;
 }
 
 bool LastLecture::was_interrupted() const {
@@ -117,10 +129,7 @@ void LastLecture::store(const std::optional<LecturePosition>& position, bool is_
     if (position == position_ && is_running == (running_at_ != 0)) return;
     position_ = position;
     running_at_ = is_running ? std::time(nullptr) : 0;
-    nlohmann::json root = nlohmann::json::object();
-    if (position)
-        root = {{"plan", position->plan}, {"position", position_parameters(*position)}, {"running_at", running_at_}};
-    if (!file_.empty()) write_user_file(file_, root.dump() + '\n');
+    sync();
 }
 
 } // namespace app

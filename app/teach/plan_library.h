@@ -51,10 +51,10 @@ bool is_position_parameter(std::string_view name);
 std::optional<LecturePosition> read_position(const std::string& plan, std::string_view parameters);
 
 // Remembers where the last lecture stopped. This has a small file of its own, because it is written at each step.
-class LastLecture {
+class LastLecture final : public SharedFile {
   public:
     // With an empty path, nothing is persisted.
-    explicit LastLecture(std::filesystem::path file);
+    explicit LastLecture(std::filesystem::path file) : SharedFile(std::move(file)) { sync(); }
 
     const std::optional<LecturePosition>& position() const { return position_; }
     // Returns whether the program has ended during that lecture, so recently that the class may still be waiting.
@@ -62,7 +62,10 @@ class LastLecture {
     void store(const std::optional<LecturePosition>& position, bool is_running);
 
   private:
-    std::filesystem::path file_;
+    nlohmann::json to_json() const override;
+    void load(const nlohmann::json& root) override;
+    nlohmann::json merge(const JsonVersions& root) const override;
+
     std::optional<LecturePosition> position_;
     std::time_t running_at_ = 0; // when the last step was shown; 0: the lecturer has left the lecture
 };

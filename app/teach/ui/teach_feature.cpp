@@ -10,7 +10,7 @@ namespace {
 std::optional<Notice> set_up_teach(const Workspace& workspace) {
     auto& library = workspace.shared.emplace<PlanLibrary>(workspace.folders.plans_file());
     workspace.storage.add(library);
-    workspace.shared.emplace<LastLecture>(workspace.folders.lecture_file());
+    workspace.storage.add_preferences(workspace.shared.emplace<LastLecture>(workspace.folders.lecture_file()));
     return std::nullopt;
 }
 

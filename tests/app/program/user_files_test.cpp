@@ -72,5 +72,64 @@ TEST(UserFiles, a_recording_of_a_newer_version_is_set_aside) {
     expect_set_aside(ui, folder.path() / "state" / "last.1.json", newer);
 }
 
+TEST(UserFiles, each_damaged_file_gets_a_notice) {
+    const TempFolder folder;
+    const std::set<std::string> names{"config/settings", "config/recent", "state/lessons", "state/practice",
+                                      "state/teaching",  "state/plans",   "state/lecture"};
+    for (const std::string& name : names)
+        app::write_user_file(folder.path() / (name + ".json"), name);
+    Interface ui(window_of_user(folder));
+    std::set<std::string> contents;
+    for (std::size_t i = 0; i < names.size(); ++i) {
+        contents.insert(read_text_file(ui.view_state().notice.value().values.at(0).second));
+        ui.apply(app::DismissNotice{});
+    }
+    EXPECT_EQ(contents, names);
+}
+
+TEST(UserFiles, two_windows_keep_each_others_settings) {
+    const TempFolder folder;
+    auto setup = window_of_user(folder);
+    app::apply_first_run_layout(setup.settings);
+    Interface first(setup);
+    Interface second(setup);
+    first.apply(app::TextLarger{});
+    first.apply(app::KeepTab{app::Tab::Node});
+    second.apply(app::ToggleTimeline{});
+    second.apply(app::KeepTab{app::Tab::Safety});
+    first.apply(app::SwitchTheme{});
+    app::Settings both = first.program().settings();
+    both.timeline = true;
+    both.tabs.insert(app::Tab::Safety);
+    EXPECT_EQ(app::read_settings(read_text_file(folder.path() / "config" / "settings.json"), {}, languages()), both);
+    EXPECT_EQ(second.program().settings().text_percent, 100) << "an open window keeps its size";
+}
+
+TEST(UserFiles, two_tabs_that_create_a_file_at_once_keep_both_changes) {
+    Interface first;
+    Interface second;
+    first.apply(app::TextLarger{});
+    second.apply(app::TogglePointerHalo{});
+    for (Interface* ui : {&first, &second})
+        ui->apply(app::SaveScenario{(ui->folder() / "run.json").string()});
+    const auto merged = [&](const char* name) {
+        const auto own = second.folder() / "config" / name;
+        return second.program().storage().find(own)->merge_texts("", read_text_file(own),
+                                                                 read_text_file(first.folder() / "config" / name));
+    };
+    EXPECT_EQ(app::read_settings(merged("settings.json"), {}, languages()),
+              (app::Settings{.text_percent = 110, .pointer_halo = true}));
+    EXPECT_EQ(nlohmann::json::parse(merged("recent.json")).at("files").size(), 2U);
+}
+
+TEST(UserFiles, settings_that_cannot_be_written_do_not_count_as_lost_work) {
+    const TempFolder folder;
+    app::write_user_file(folder.path() / "config", "a file is in the way of the folder");
+    Interface ui(window_of_user(folder));
+    ui.apply(app::TextLarger{});
+    EXPECT_EQ(ui.view_state().notice.value().key, "error.settings");
+    EXPECT_FALSE(ui.program().storage().is_failing());
+}
+
 } // namespace
 } // namespace app_tests::practice_helpers
