@@ -150,6 +150,7 @@ std::string SharedFile::merge_texts(std::string_view base, std::string_view own,
 
 void SharedFile::sync() {
     constexpr int kMaxTries = 10;
+    has_pending_write_ = false;
     if (path_.empty()) return;
     if (!base_) base_ = std::make_unique<nlohmann::json>(to_json());
     for (int tries = 0; tries < kMaxTries; ++tries) {

@@ -46,6 +46,10 @@ class SharedFile {
     // Adopts the changes of other windows, and stores those of this one. If storing fails, the changes stay in
     // memory and the next call tries again. References into the contents become invalid.
     void sync();
+    // Use this instead of sync() for a change that may be one keystroke of many. The program then calls sync() at the
+    // end of the frame or, while the user is typing, a moment later.
+    void sync_soon() { has_pending_write_ = true; }
+    bool has_pending_write() const { return has_pending_write_; }
     // Says why the last sync() could not store the changes.
     const std::optional<FileProblem>& problem() const { return problem_; }
     // Returns whether the file has been written since sync() last read it.
@@ -75,6 +79,7 @@ class SharedFile {
     std::optional<os::FileStatus> status_; // of the file, when it was last read
     std::optional<FileProblem> problem_;
     std::optional<std::filesystem::path> set_aside_;
+    bool has_pending_write_ = false;
     bool was_reloaded_ = false;
     bool was_stored_ = false; // the file has existed, so it is written again if it is deleted or damaged
 };

@@ -26,7 +26,8 @@ bool UserStorage::refresh(double seconds) {
     if (retries) seconds_since_retry_ = 0;
     bool has_changed = false;
     for (SharedFile* file : work_files_) {
-        if (file->has_changed_on_disk() || (retries && file->problem())) file->sync();
+        const bool is_due = file->has_changed_on_disk() || (retries && file->problem());
+        if (is_due && !file->has_pending_write()) file->sync();
         has_changed |= file->take_was_reloaded();
     }
     return has_changed;
@@ -35,6 +36,16 @@ bool UserStorage::refresh(double seconds) {
 double UserStorage::seconds_until_retry() const {
     if (write_error().empty()) return std::numeric_limits<double>::infinity();
     return kSecondsBetweenWriteRetries - seconds_since_retry_;
+}
+
+bool UserStorage::has_pending_writes() const {
+    return std::ranges::any_of(files_, &SharedFile::has_pending_write);
+}
+
+void UserStorage::flush() {
+    for (SharedFile* file : files_) {
+        if (file->has_pending_write()) file->sync();
+    }
 }
 
 std::string UserStorage::write_error() const {

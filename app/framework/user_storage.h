@@ -22,6 +22,9 @@ class UserStorage {
     bool refresh(double seconds);
     // Returns infinity unless a write has failed.
     double seconds_until_retry() const;
+    // These two concern the changes that SharedFile::sync_soon() has postponed.
+    bool has_pending_writes() const;
+    void flush();
 
     // The platform calls this if the files will not last although writing them succeeds, as in a browser that forbids
     // storage.

@@ -95,7 +95,7 @@ void Teaching::store_draft(const UndoableEditor& editor) {
                parse_user_json(other.second.text) == parse_user_json(draft.text);
     });
     if (editor.current().has_unsaved_changes()) file_.drafts[editor.key()] = std::move(draft);
-    file_.sync();
+    file_.sync_soon();
 }
 
 void Teaching::note_change(const UndoableEditor& editor) {

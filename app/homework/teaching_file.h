@@ -7,7 +7,7 @@
 
 namespace app {
 
-// After a change, the caller stores it with sync().
+// After a change, the caller stores it with sync() or sync_soon().
 class TeachingFile final : public SharedFile {
   public:
     // With an empty path, nothing is persisted.

@@ -15,6 +15,8 @@ namespace {
 
 // Limits the time step, so that the run does not jump ahead after a long pause such as system sleep.
 constexpr double kMaxFrameSeconds = 0.1;
+// While the user types, changes are stored at this interval, because each write waits for the disk.
+constexpr double kMaxPendingWriteSeconds = 2;
 constexpr float kMinTouchSize = 44; // smallest size of a touch target, in pixels of an ordinary screen: WCAG 2.2, 2.5.5
 
 // Dear ImGui shows a tooltip after the mouse has rested on a control for a while.
@@ -217,7 +219,7 @@ void Program::frame(double seconds) {
     if (film_) continue_recording();
     if (search_) continue_search();
     const double elapsed = std::clamp(seconds, 0.0, kMaxFrameSeconds);
-    refresh_storage(elapsed);
+    refresh_storage(std::max(seconds, 0.0));
     report_file_set_aside();
     Screen& top = *stack_.back().screen;
     advance(elapsed);
@@ -238,6 +240,7 @@ void Program::frame(double seconds) {
     view_state_.menu_open = menu_open;
     for (const Action& action : actions)
         apply(action);
+    if (!ImGui::IsAnyItemActive() || view_state_.is_blank) flush_storage();
     delay_input_on_focus_change();
 }
 
@@ -274,8 +277,24 @@ void Program::advance(double seconds) {
     text_.glossary.advance(seconds);
 }
 
+void Program::flush_storage() {
+    pending_write_age_ = 0;
+    storage_.flush();
+    if (!play_.autosave.has_pending_write()) return;
+    if (const auto problem = play_.autosave.save(session()))
+        show_error(view_state_, "error.recording", problem->message);
+}
+
+// Returns infinity if no write is pending.
+double Program::seconds_until_flush() const {
+    const bool is_pending = storage_.has_pending_writes() || play_.autosave.has_pending_write();
+    return is_pending ? kMaxPendingWriteSeconds - pending_write_age_ : std::numeric_limits<double>::infinity();
+}
+
 // Returns whether another window has changed the stored work.
 bool Program::refresh_storage(double seconds) {
+    if (std::isfinite(seconds_until_flush())) pending_write_age_ += seconds;
+    if (seconds_until_flush() <= 0) flush_storage();
     const bool has_changed = storage_.refresh(seconds);
     if (has_changed && screen().is_obsolete()) go_back();
     if (has_changed) stack_.back().screen->reload();
@@ -300,7 +319,8 @@ double Program::seconds_until_change() const {
     const bool has_hover_changed = text_.symbols.hovered != text_.symbols.last_hovered;
     if (is_busy || has_hover_changed) return 0;
     return std::min({screen().seconds_until_change(), seconds_until_view_change(view_state_),
-                     text_.glossary.seconds_until_change(), seconds_until_tooltip(), storage_.seconds_until_retry()});
+                     text_.glossary.seconds_until_change(), seconds_until_tooltip(), storage_.seconds_until_retry(),
+                     seconds_until_flush()});
 }
 
 bool Program::idle(double seconds) {
@@ -313,6 +333,7 @@ bool Program::idle(double seconds) {
 }
 
 std::optional<FileProblem> Program::close() {
+    flush_storage();
     if (view_state_.tab != settings().tab) handle(SettingsAction(RememberTab{view_state_.tab}));
     if (is_lecturing()) lecture_screen_->lecture()->store_position(/*is_running=*/false);
     return stack_.back().screen->leave();

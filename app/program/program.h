@@ -51,6 +51,9 @@ class Program {
     // Lets real time pass without a frame, while the run is paused. Returns whether the picture has changed.
     bool idle(double seconds);
 
+    // Stores at once what the user has typed in the last moment. Call when no more frames may follow.
+    void flush_storage();
+
     // Call before the program exits. Returns the problem if saving fails.
     std::optional<FileProblem> close();
 
@@ -110,6 +113,7 @@ class Program {
     void draw_window(double seconds, Actions& actions);
     void advance(double seconds);
     bool refresh_storage(double seconds);
+    double seconds_until_flush() const;
     void report_file_set_aside();
     void delay_input_on_focus_change();
     std::string suggested_path(Dialog dialog) const;
@@ -194,6 +198,7 @@ class Program {
     SettingsFile settings_;
     UserStorage storage_;
     std::string reported_write_error_; // see UserStorage::write_error
+    double pending_write_age_ = 0;     // in seconds
     LessonLibrary lessons_;
     RecentFiles recent_files_;
     std::optional<LiveSearch> search_;           // for a counterexample, while its dialog is open

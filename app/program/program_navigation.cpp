@@ -7,6 +7,7 @@ namespace app {
 
 void Program::change_stack(std::size_t count, std::shared_ptr<Screen> added) {
     constexpr std::size_t kMaxDepth = 16; // each run keeps its whole history in memory
+    flush_storage();
     const auto problem = stack_.empty() ? std::nullopt : stack_.back().screen->leave();
     open_desktop_dialog(Dialog::None); // an open file dialog was about the previous screen
     reset_for_new_screen(view_state_);

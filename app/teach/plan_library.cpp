@@ -25,13 +25,14 @@ std::string PlanLibrary::add(const LecturePlan& plan) {
     std::string id = first_id_of(plan);
     for (int number = 2; plans_.contains(id); ++number)
         id = first_id_of(plan) + '-' + std::to_string(number);
-    replace(id, plan);
+    plans_[id] = plan;
+    sync();
     return id;
 }
 
 void PlanLibrary::replace(const std::string& id, LecturePlan plan) {
     plans_[id] = std::move(plan);
-    sync();
+    sync_soon();
 }
 
 void PlanLibrary::remove(const std::string& id) {

@@ -72,6 +72,7 @@ void run(Program& program, Window& window, os::FileDialog& file_dialog) {
     os::IdleInhibitor idle_inhibitor;
     while (!window.wants_close()) {
         const bool minimized = window.minimized() && !program.is_recording_film();
+        if (minimized) program.flush_storage();
         idle_inhibitor.update(program.settings().presenting && !minimized, window.window_id());
         const bool typing = ImGui::GetIO().WantTextInput;
         // Nothing needs to move while the window is minimised.

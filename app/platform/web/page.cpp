@@ -209,6 +209,8 @@ double Page::frame(double now, int width, int height, float scale) {
             last_refresh_time_ = now;
         }
         draw(since_last, elapsed, width, height, scale);
+        // A tab may close without warning, and its writes never wait for the disk.
+        program_.flush_storage();
         --frames_left_;
         update_page();
     }

@@ -347,6 +347,7 @@ std::optional<FileProblem> Autosave::write(const file::Scenario& scenario) {
 }
 
 std::optional<FileProblem> Autosave::save(const Session& session) {
+    has_pending_write_ = false;
     if (!records(session)) {
         if (auto problem = set_aside_unless_empty()) return report_once(std::move(problem));
         run_ = session.run().identity(0);

@@ -117,6 +117,9 @@ class Autosave {
 
     // Call after every change. Returns a problem only if the previous call had none.
     std::optional<FileProblem> save(const Session& session);
+    // Like SharedFile::sync_soon().
+    void save_soon() { has_pending_write_ = true; }
+    bool has_pending_write() const { return has_pending_write_; }
 
     // Call on exit. Saves the time at which the user left the run. Does nothing if this run was never saved.
     std::optional<FileProblem> close(const Session& session);
@@ -154,6 +157,7 @@ class Autosave {
     std::optional<file::Scenario> offered_;
     history::Identity inputs_identity_;
     std::uint64_t version_ = 0; // of that input sequence, at the last save
+    bool has_pending_write_ = false;
     bool problem_reported_ = false;
 };
 

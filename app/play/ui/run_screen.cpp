@@ -484,6 +484,7 @@ void RunScreen::handle(const SessionAction& action) {
     }
     // The runs of a lesson are not saved: the lesson can show them again at any time.
     if (document_.lesson_in_control() || session.version() == version) return;
+    if (is_annotation(action)) return play_state(workspace()).autosave.save_soon();
     if (const auto error = play_state(workspace()).autosave.save(session))
         show_error(view_state_, "error.recording", error->message);
 }

@@ -81,6 +81,7 @@ AtomicFile& AtomicFile::operator=(AtomicFile&& other) noexcept {
     std::swap(file_, other.file_);
     std::swap(direct_, other.direct_);
     std::swap(in_other_folder_, other.in_other_folder_);
+    std::swap(is_synced_, other.is_synced_);
     std::swap(target_, other.target_);
     std::swap(temporary_, other.temporary_);
     std::swap(buffer_, other.buffer_);
@@ -112,6 +113,7 @@ bool AtomicFile::name_temporary(long process, const std::function<bool(const std
 }
 
 void AtomicFile::write(std::string_view bytes) {
+    is_synced_ = false;
     buffer_.append(bytes);
     if (buffer_.size() >= kBufferSize) flush();
 }
@@ -124,11 +126,12 @@ void AtomicFile::flush() {
 std::optional<std::string> AtomicFile::sync() {
     flush();
     if (!error_ && !direct_ && !file_.sync()) error_ = write_error_message(errno);
+    is_synced_ = true;
     return error_;
 }
 
 std::optional<std::string> AtomicFile::commit(File* still_open) {
-    sync();
+    if (!is_synced_) sync();
     if (!error_ && !(direct_ ? file_.close() : replace_target())) error_ = write_error_message(errno);
     if (!error_ && still_open != nullptr) *still_open = std::move(file_);
     discard();

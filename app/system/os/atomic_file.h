@@ -67,6 +67,7 @@ class AtomicFile {
     File file_;
     bool direct_ = false;          // written without a temporary file: standard output, a pipe, a device
     bool in_other_folder_ = false; // the unnamed file is not in the target's folder
+    bool is_synced_ = false;       // nothing has been written since sync()
     std::string target_;           // the path with symbolic links followed
     std::string temporary_;        // path of the temporary file while it has a name; else empty
     std::string buffer_;

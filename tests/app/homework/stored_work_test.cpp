@@ -190,6 +190,7 @@ TEST(StoredWork, a_draft_survives_a_crash_until_it_is_discarded) {
     std::optional<Interface> ui(window_in(folder));
     ui->choose({"place_teach", "teacher.assignment"});
     ui->type("Week 1");
+    ui->program().idle(2);
     ui.emplace(window_in(folder));
     ui->choose({"place_teach", "continue_draft0", "add_safe", "choose_elect-a-leader", "more_elect-a-leader"});
     const auto before = nlohmann::json::parse(shown_editor(*ui).text());

@@ -131,5 +131,46 @@ TEST(UserFiles, settings_that_cannot_be_written_do_not_count_as_lost_work) {
     EXPECT_FALSE(ui.program().storage().is_failing());
 }
 
+// Types 20 characters in about four seconds of the program's time, into the field that has the focus.
+void expect_few_writes_while_typing(Interface& ui, const char* name) {
+    const auto file = ui.folder() / "state" / name;
+    const std::string typed = "abcdefghijklmnopqrst";
+    int writes = 0;
+    for (const char character : typed) {
+        const auto before = app::os::status_of(file.string());
+        ui.type(std::string(1, character));
+        ui.program().idle(0.17);
+        if (app::os::status_of(file.string()) != before) ++writes;
+    }
+    EXPECT_GE(writes, 1) << "typing without a pause is stored too";
+    EXPECT_LE(writes, 2);
+    ui.type("u");
+    ui.program().idle(2);
+    EXPECT_THAT(read_text_file(file), testing::HasSubstr(typed + "u"));
+    ui.type("v");
+    ui.program().close();
+    EXPECT_THAT(read_text_file(file), testing::HasSubstr(typed + "uv"));
+}
+
+TEST(UserFiles, typing_in_an_assignment_takes_few_writes) {
+    Interface ui;
+    ui.choose({"place_teach", "teacher.assignment"});
+    expect_few_writes_while_typing(ui, "teaching.json");
+}
+
+TEST(UserFiles, typing_in_a_plan_takes_few_writes) {
+    Interface ui;
+    ui.choose({"place_teach", "teach.new_plan"});
+    expect_few_writes_while_typing(ui, "plans.json");
+}
+
+TEST(UserFiles, typing_the_name_of_a_bookmark_takes_few_writes) {
+    Interface ui;
+    ui.pause_at(600 * sim::kMillisecond);
+    ui.apply(app::ShowDialog{app::Dialog::SaveLesson});
+    ui.click("step_text0");
+    expect_few_writes_while_typing(ui, "last.json");
+}
+
 } // namespace
 } // namespace app_tests::practice_helpers
