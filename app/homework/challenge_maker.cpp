@@ -1,5 +1,7 @@
 #include "app/homework/challenge_maker.h"
 
+#include <algorithm>
+
 #include "app/framework/lesson_library.h"
 
 namespace app {
@@ -13,6 +15,23 @@ void ChallengeMaker::edit(const ChallengeDraft& draft) {
     const bool is_same_task = draft.goal == draft_.goal && draft.moves == draft_.moves;
     draft_ = draft;
     if (!is_same_task) start_search();
+}
+
+RunDraft ChallengeMaker::to_stored() const {
+    RunDraft stored{.title = draft_.title, .run = file::write_compactly(start_), .goal = goals_[draft_.goal].condition};
+    for (const auto& [key, is_allowed] : lesson::kMoveKeys) {
+        if (draft_.moves.*is_allowed) stored.moves.emplace_back(key);
+    }
+    return stored;
+}
+
+void ChallengeMaker::restore(const RunDraft& stored) {
+    ChallengeDraft draft{.title = stored.title};
+    const auto goal = std::ranges::find(goals_, stored.goal, &OfferedGoal::condition);
+    if (goal != goals_.end()) draft.goal = static_cast<std::size_t>(goal - goals_.begin());
+    for (const auto& [key, is_allowed] : lesson::kMoveKeys)
+        draft.moves.*is_allowed = std::ranges::count(stored.moves, key) > 0;
+    edit(draft);
 }
 
 // The search starts from the text of the file, so that it sees what a student will see.

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "app/homework/teaching_file.h"
 #include "app/play/session/live_search.h"
 #include "app/practice/assignment_files.h"
 #include "raft/practice/attempt.h"
@@ -28,6 +29,9 @@ class ChallengeMaker {
     std::string lesson_text() const { return write_challenge(draft_, goals_[draft_.goal], start_, par_); }
 
     void edit(const ChallengeDraft& draft);
+    RunDraft to_stored() const;
+    // Takes over the choices of a draft that has the same start.
+    void restore(const RunDraft& stored);
     // Does the work of one frame while the status is Searching.
     void continue_search();
 

@@ -18,7 +18,7 @@ class Teaching {
     Teaching(const practice::Assignment& shipped, std::filesystem::path file)
         : shipped_(&shipped), file_(std::move(file)), jobs_(1) {}
 
-    SharedFile& file() { return file_; }
+    TeachingFile& file() { return file_; }
 
     // These two return nullptr if the assignment with this fingerprint has none.
     UndoableEditor* find_editor(const std::string& fingerprint);

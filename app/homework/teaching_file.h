@@ -1,4 +1,4 @@
-// A teacher's unsaved assignments and choices among resubmissions, persisted across launches.
+// A teacher's drafts and choices among resubmissions, persisted across launches.
 #pragma once
 
 #include "app/framework/shared_file.h"
@@ -7,6 +7,16 @@
 
 namespace app {
 
+// A challenge or a lesson that the teacher is making from a run.
+struct RunDraft {
+    std::string title;
+    std::string run; // a scenario file
+    // Only a challenge has these two.
+    std::string goal = {};               // see OfferedGoal::condition
+    std::vector<std::string> moves = {}; // see lesson::kMoveKeys
+};
+using RunDrafts = std::map<std::string, RunDraft>; // by a random key
+
 // After a change, the caller stores it with sync() or sync_soon().
 class TeachingFile final : public SharedFile {
   public:
@@ -14,7 +24,9 @@ class TeachingFile final : public SharedFile {
     explicit TeachingFile(std::filesystem::path file) : SharedFile(std::move(file)) { sync(); }
 
     std::map<std::string, StoredDraft> drafts; // by a random key; see UndoableEditor::key()
-    HandInChoices choices;                     // of all assignments
+    RunDrafts challenges;
+    RunDrafts lessons;
+    HandInChoices choices; // of all assignments
 
   private:
     nlohmann::json to_json() const override;

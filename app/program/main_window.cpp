@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "app/play/ui/dialogs/save_lesson_dialog.h"
 #include "app/play/ui/responsive_layout.h"
 #include "app/play/ui/shared/shortcuts.h"
 #include "app/play/ui/status_bars.h"
@@ -47,7 +48,7 @@ void MainWindow::draw_dialog(const Style& style, const FrameContext& frame, Acti
         case Dialog::RunUntil: return until_dialog_.show(style, context, actions);
         case Dialog::BreakIt: return break_dialog_.show(style, context, actions);
         case Dialog::Film: return film_dialog_.show(style, context, actions);
-        case Dialog::SaveLesson: return lesson_dialog_.show(style, context, actions);
+        case Dialog::SaveLesson: return save_lesson_dialog(style, context, actions);
         case Dialog::Palette: return palette_.show(style, frame.menus, actions);
         default: file_dialog_.show(style, dialog, context.suggested_path, context.saved_file, actions);
     }

@@ -5,7 +5,6 @@
 #include "app/play/ui/dialogs/cluster_dialog.h"
 #include "app/play/ui/dialogs/film_dialog.h"
 #include "app/play/ui/dialogs/run_until_dialog.h"
-#include "app/play/ui/dialogs/save_lesson_dialog.h"
 #include "app/play/ui/notices.h"
 #include "app/program/file_dialog.h"
 #include "app/program/palette.h"
@@ -35,7 +34,6 @@ class MainWindow {
     ClusterDialog cluster_dialog_;
     RunUntilDialog until_dialog_;
     BreakDialog break_dialog_;
-    SaveLessonDialog lesson_dialog_;
     Palette palette_;
 };
 

@@ -181,6 +181,7 @@ DialogContext Program::dialog_context(const WindowContext& window) const {
     return {.window = window,
             .session = document().session(),
             .view_state = view_state_,
+            .lesson_draft = document().lesson_draft(),
             .lesson_in_control = document().lesson_in_control(),
             .suggested_path = suggested_path(window.dialog),
             .saved_file = window.dialog == Dialog::Save ? document().replaceable_file() : std::string(),

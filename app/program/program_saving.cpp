@@ -3,6 +3,7 @@
 
 #include "app/framework/user_json.h"
 #include "app/play/lesson/lesson_page.h"
+#include "app/play/ui/dialogs/save_lesson_dialog.h"
 #include "app/program/program.h"
 #include "app/system/file_system.h"
 
@@ -40,6 +41,7 @@ void Program::save_offered_file(const std::string& path) {
         return show_error(view_state_, "error.save", path + ": " + problem->message);
     view_state_.dialog = Dialog::None;
     if (offered_file_.is_new_lesson) {
+        apply(RemoveLessonDraft{});
         if (open_path(path, /*chapter=*/0)) show_notice(view_state_, {.key = "save_lesson.saved"});
         return;
     }

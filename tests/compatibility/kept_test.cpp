@@ -70,6 +70,18 @@ TEST(Stored, drafts_of_assignments_still_open) {
     }
 }
 
+TEST(Stored, drafts_of_challenges_and_lessons_still_open) {
+    const app::TeachingFile teaching(kept("../../run-drafts/kept/teaching.json"));
+    ASSERT_EQ(teaching.challenges.size(), 1U);
+    const app::RunDraft& challenge = teaching.challenges.begin()->second;
+    EXPECT_EQ(challenge.title, "Two leaders");
+    EXPECT_EQ(challenge.goal, R"({"leaders":2})");
+    EXPECT_EQ(challenge.moves, (std::vector<std::string>{"timeout", "write", "restart"}));
+    ASSERT_EQ(teaching.lessons.size(), 1U);
+    const auto run = file::read_scenario(teaching.lessons.begin()->second.run);
+    EXPECT_EQ(std::get<file::Scenario>(run).bookmarks.at(0).name, "Healed");
+}
+
 TEST(Stored, lecture_plans_still_open) {
     for (const fs::path& path : all_kept("plans")) {
         const app::PlanLibrary library(path);

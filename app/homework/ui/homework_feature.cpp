@@ -4,6 +4,7 @@
 #include "app/homework/ui/editor_screen.h"
 #include "app/homework/ui/marks_screen.h"
 #include "app/homework/ui/new_challenge_screen.h"
+#include "app/homework/ui/run_drafts.h"
 #include "app/play/ui/play_state.h"
 #include "app/practice/ui/task_screen.h"
 #include "raft/sim/capabilities.h"
@@ -25,13 +26,7 @@ struct DismissHomework : ScreenAction {
     std::string fingerprint;
 };
 
-// Keeps the screens of new challenges after Back, so that Teach can offer those that are not saved.
-struct ChallengeDrafts {
-    std::vector<std::shared_ptr<NewChallengeScreen>> screens;
-};
-
 std::optional<Notice> set_up_homework(const Workspace& workspace) {
-    workspace.shared.emplace<ChallengeDrafts>();
     workspace.shared.emplace<StudentHomework>(workspace);
     auto& teaching =
         workspace.shared.emplace<Teaching>(shipped_challenges(workspace), workspace.folders.teaching_file());
@@ -67,10 +62,14 @@ std::vector<Reminder> unsaved_drafts(const Workspace& workspace) {
         reminders.push_back(
             {"draft" + std::to_string(reminders.size()), reminder_text(workspace, "teacher.continue", title), open});
     };
-    for (const auto& draft : workspace.shared.get<Teaching>().unsaved_drafts(workspace.settings.language))
+    auto& teaching = workspace.shared.get<Teaching>();
+    for (const auto& draft : teaching.unsaved_drafts(workspace.settings.language))
         add(draft.title, ContinueDraft{{}, draft.key});
-    for (const auto& screen : workspace.shared.get<ChallengeDrafts>().screens) {
-        if (screen->has_unsaved_changes()) add(screen->maker().draft().title, PushScreen{screen});
+    for (const auto& [key, draft] : teaching.file().challenges)
+        add(draft.title, ContinueChallengeDraft{{}, key});
+    for (const auto& [key, draft] : teaching.file().lessons) {
+        const std::string_view untitled = workspace.language().catalog.get("save_lesson.untitled");
+        add(draft.title.empty() ? untitled : draft.title, ContinueLessonDraft{{}, key});
     }
     return reminders;
 }
@@ -126,13 +125,7 @@ Actions make_challenge(const Workspace& workspace) {
     // try again.
     const Session& session = last_session(workspace);
     if (!sim::Capabilities(session.world()).can_simulate()) return {ShowPlace{"play"}, MakeChallenge{}};
-    auto& screens = workspace.shared.get<ChallengeDrafts>().screens;
-    std::erase_if(screens, [](const auto& screen) {
-        const bool is_on_stack = screen.use_count() > 1;
-        return !is_on_stack && !screen->has_unsaved_changes();
-    });
-    screens.push_back(std::make_shared<NewChallengeScreen>(workspace, session));
-    return {PushScreen{screens.back()}};
+    return {PushScreen{std::make_shared<NewChallengeScreen>(workspace, session)}};
 }
 
 Action open_draft(const Workspace& workspace, const std::string& key) {
@@ -165,7 +158,7 @@ bool apply_homework_action(const Workspace& workspace, const Screen* top, const 
         homework.dismiss(dismissed->fingerprint);
         save_practice_progress(workspace);
     } else {
-        return false;
+        return apply_run_draft_action(workspace, action, consequences);
     }
     return true;
 }

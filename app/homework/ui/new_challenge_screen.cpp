@@ -16,6 +16,7 @@ namespace {
 struct ChangeChallenge : ScreenAction {
     ChallengeDraft draft;
 };
+struct DiscardChallenge : ScreenAction {};
 struct ShareChallenge : ScreenAction {};
 struct TryChallenge : ScreenAction {};
 struct AddChallengeToAssignment : ScreenAction {};
@@ -27,11 +28,12 @@ file::Scenario scenario_until_now(const Session& session) {
             .until = session.now()};
 }
 
-void draft_buttons(const PageContext& context, bool is_ready) {
+void draft_buttons(const PageContext& context, bool is_ready, bool has_changes) {
     action_button(context, {.key = "teacher.save", .is_enabled = is_ready, .is_primary = true, .begins_row = true},
                   Save{});
     if (context.window.can_share) action_button(context, {"teacher.share", is_ready}, ShareChallenge{});
     action_button(context, {"teacher.try", is_ready}, TryChallenge{});
+    action_button(context, {"teacher.discard", has_changes}, DiscardChallenge{});
 }
 
 std::string_view maker_status_key(ChallengeMaker::Status status) {
@@ -91,6 +93,34 @@ void challenge_form(const PageContext& context, const ChallengeMaker& maker) {
 NewChallengeScreen::NewChallengeScreen(const Workspace& workspace, const Session& session)
     : PageScreen(workspace), maker_(scenario_until_now(session), session.world(), workspace.languages) {}
 
+NewChallengeScreen::NewChallengeScreen(const Workspace& workspace, const file::Scenario& start, const RunDraft& stored)
+    : PageScreen(workspace),
+      maker_(start, history::Run(start.config, start.inputs).at(start.until.value_or(0)), workspace.languages),
+      saved_draft_(std::nullopt) {
+    maker_.restore(stored);
+    store_draft();
+}
+
+void NewChallengeScreen::note_saved() {
+    saved_draft_ = maker_.draft();
+    store_draft();
+}
+
+void NewChallengeScreen::store_draft() const {
+    TeachingFile& teaching = workspace().shared.get<Teaching>().file();
+    if (has_unsaved_changes()) {
+        teaching.challenges[key_] = maker_.to_stored();
+    } else {
+        teaching.challenges.erase(key_);
+    }
+    teaching.sync_soon();
+}
+
+std::optional<StorageWarning> NewChallengeScreen::storage_warning() const {
+    if (!has_unsaved_changes()) return std::nullopt;
+    return StorageWarning{"storage.challenge", Save{}};
+}
+
 void NewChallengeScreen::tick(const Style& /*style*/, double /*seconds*/) {
     if (is_searching()) maker_.continue_search();
 }
@@ -102,6 +132,10 @@ practice::Assignment NewChallengeScreen::as_assignment() const {
 bool NewChallengeScreen::handle(const Action& action, Actions& consequences) {
     if (const auto* change = action.get_if<ChangeChallenge>()) {
         maker_.edit(change->draft);
+        store_draft();
+    } else if (action.is<DiscardChallenge>()) {
+        maker_.edit(saved_draft_.value_or(ChallengeDraft{}));
+        note_saved();
     } else if ((action.is<Save>() || action.is<SaveWebPage>()) && maker_.status() != ChallengeMaker::Status::Ready) {
         consequences.emplace_back(ShowNotice{{.key = std::string(maker_status_key(maker_.status()))}});
     } else if (action.is<SaveWebPage>()) {
@@ -110,15 +144,15 @@ bool NewChallengeScreen::handle(const Action& action, Actions& consequences) {
         const std::string stem = file_stem(as_assignment().title.in(workspace().settings.language));
         consequences.emplace_back(OfferTextFile{stem + ".json", maker_.lesson_text()});
     } else if (action.is<TextFileSaved>()) {
-        saved_draft_ = maker_.draft();
+        note_saved();
     } else if (action.is<ShareChallenge>()) {
-        saved_draft_ = maker_.draft();
+        note_saved();
         consequences.emplace_back(ShareText{maker_.lesson_text()});
     } else if (action.is<TryChallenge>()) {
         // The progress file may have the moves of an earlier try.
         consequences = {open_as_student(workspace(), as_assignment()), RestartTask{}};
     } else if (action.is<AddChallengeToAssignment>()) {
-        saved_draft_ = maker_.draft();
+        note_saved();
         auto& teaching = workspace().shared.get<Teaching>();
         UndoableEditor& editor = teaching.current_editor();
         editor.add_tasks_of(as_assignment());
@@ -137,11 +171,13 @@ void NewChallengeScreen::draw_page(const PageContext& context) {
         const ImVec2 space = ImGui::GetContentRegionAvail();
         scene_item(context.style, render::stage_scene(maker_.world(), view, {0, 0, space.x, space.y}, node_positions_));
     };
-    draw_panes(context.style, "new_challenge",
-               {.picture = picture,
-                .panel = [&] { challenge_form(context, maker_); },
-                .buttons = [&] { draft_buttons(context, maker_.status() == ChallengeMaker::Status::Ready); },
-                .picture_height = ImGui::GetIO().DisplaySize.y * 0.35F});
+    draw_panes(
+        context.style, "new_challenge",
+        {.picture = picture,
+         .panel = [&] { challenge_form(context, maker_); },
+         .buttons =
+             [&] { draft_buttons(context, maker_.status() == ChallengeMaker::Status::Ready, has_unsaved_changes()); },
+         .picture_height = ImGui::GetIO().DisplaySize.y * 0.35F});
 }
 
 } // namespace app

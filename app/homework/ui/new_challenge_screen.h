@@ -12,11 +12,14 @@ class NewChallengeScreen final : public PageScreen {
   public:
     // The challenge begins at the session's current moment.
     NewChallengeScreen(const Workspace& workspace, const Session& session);
+    // Continues a draft, and stores it under a new key. `start` is its run.
+    NewChallengeScreen(const Workspace& workspace, const file::Scenario& start, const RunDraft& stored);
 
     std::string place() const override { return "teach"; }
     std::string title() const override { return catalog_text("teacher.challenge"); }
     std::string spoken_text() const override { return title(); }
     std::vector<Command> own_commands() const override { return {Command::Save, Command::SaveWebPage}; }
+    std::optional<StorageWarning> storage_warning() const override;
     void tick(const Style& style, double seconds) override;
     double seconds_until_change() const override { return is_searching() ? 0 : Screen::seconds_until_change(); }
 
@@ -28,9 +31,13 @@ class NewChallengeScreen final : public PageScreen {
     bool handle(const Action& action, Actions& consequences) override;
     bool is_searching() const { return maker_.status() == ChallengeMaker::Status::Searching; }
     practice::Assignment as_assignment() const;
+    void note_saved();
+    void store_draft() const;
 
+    std::string key_ = random_id(); // in TeachingFile::challenges
     ChallengeMaker maker_;
-    ChallengeDraft saved_draft_; // as it was last saved, shared or added to an assignment
+    // The draft as it was last saved, shared or added to an assignment. That is unknown for a continued draft.
+    std::optional<ChallengeDraft> saved_draft_ = ChallengeDraft{};
     render::LayoutCache node_positions_;
 };
 

@@ -175,6 +175,11 @@ std::optional<file::Scenario> read_autosave(std::string_view text) {
     return std::nullopt;
 }
 
+bool is_same_run(const file::Scenario& a, const file::Scenario& b) {
+    return a.name == b.name && a.config == b.config && a.inputs == b.inputs && a.branches == b.branches &&
+           a.bookmarks == b.bookmarks;
+}
+
 std::optional<file::Scenario> AutosaveFile::load_last() const {
     if (file_.empty()) return std::nullopt;
     const auto text = read_whole_file(file_.string());

@@ -49,6 +49,9 @@ std::string until_text(sim::Time until);
 // never confirmed.
 std::optional<file::Scenario> read_autosave(std::string_view text);
 
+// Returns whether the user has done the same in both runs, however far each of them has been played.
+bool is_same_run(const file::Scenario& a, const file::Scenario& b);
+
 // Writes a run to disk after every input, so that a killed program loses nothing. Appending an input writes only that
 // input, however long the run is; any other change writes a new file.
 class AutosaveFile {

@@ -19,6 +19,12 @@ struct Origin {
     std::string name;
 };
 
+// The lesson that the user is making from a run. The bookmarks of the run are its steps.
+struct LessonDraft {
+    std::string key; // empty unless the draft is stored
+    std::string title;
+};
+
 class Document {
   public:
     // `speed` is the user's playback speed. A lesson shows nothing before the first GoToStep.
@@ -36,6 +42,7 @@ class Document {
     Session& session() { return session_; }
     const Session& session() const { return session_; }
     const LessonPlayer* lesson() const { return lesson_ ? &*lesson_ : nullptr; }
+    LessonDraft& lesson_draft() { return lesson_draft_; }
 
     // The title of the last lesson, if its world is still shown after the user left it; else empty.
     const lesson::Texts& last_lesson_title() const { return last_lesson_title_; }
@@ -78,6 +85,7 @@ class Document {
     SavedFile user_file_;
     std::optional<LessonPlayer> lesson_;
     lesson::Texts last_lesson_title_;
+    LessonDraft lesson_draft_;
     double speed_before_lesson_ = kDefaultSpeed; // the speed to restore after the lesson
     double speed_factor_ = 1;
 };

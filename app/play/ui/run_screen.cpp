@@ -406,6 +406,7 @@ void RunScreen::idle(double seconds) {
 }
 
 bool RunScreen::apply(const Action& action, Actions& consequences) {
+    const std::uint64_t version = document_.session().version();
     if (const auto session_action = action.as<SessionAction>()) {
         handle(*session_action);
     } else if (const auto* situation = action.get_if<CreateSituation>()) {
@@ -436,6 +437,9 @@ bool RunScreen::apply(const Action& action, Actions& consequences) {
         // A click that answers a question does not select anything.
         return implied && std::holds_alternative<ChooseAnswer>(*implied);
     }
+    const LessonDraft& draft = document_.lesson_draft();
+    if (!draft.key.empty() && document_.session().version() != version)
+        consequences.emplace_back(StoreLessonDraft{{}, draft.title});
     return true;
 }
 

@@ -172,5 +172,63 @@ TEST(UserFiles, typing_the_name_of_a_bookmark_takes_few_writes) {
     expect_few_writes_while_typing(ui, "last.json");
 }
 
+TEST(UserFiles, the_draft_of_a_challenge_is_listed_until_it_is_discarded) {
+    const TempFolder folder;
+    std::optional<Interface> ui(window_of_user(folder));
+    const auto maker = [&]() -> const app::ChallengeMaker& { return screen_as<app::NewChallengeScreen>(*ui).maker(); };
+    ui->pause_at(600 * sim::kMillisecond);
+    ui->apply(app::ApplyInputs{sim::Kill{1}});
+    ui->choose({"place_teach", "teacher.challenge", "goal", "goal1", "teacher.allow_write"});
+    fill_field(*ui, "title", "Mine");
+    const app::ChallengeDraft draft = maker().draft();
+    ui->program().close();
+    for (int launch = 0; launch < 2; ++launch) {
+        ui.emplace(window_of_user(folder));
+        ui->click("place_teach");
+        EXPECT_FALSE(ui->exists("continue_draft1"));
+        ui->click("continue_draft0");
+        EXPECT_EQ(maker().draft(), draft);
+        EXPECT_EQ(maker().world().now, 600 * sim::kMillisecond);
+        EXPECT_FALSE(maker().world().servers[1].up);
+    }
+    ui->click("teacher.discard");
+    ui.emplace(window_of_user(folder));
+    ui->click("place_teach");
+    EXPECT_FALSE(ui->exists("continue_draft0"));
+}
+
+// Returns the run of the lesson, which changes once more after the dialog has closed.
+file::Scenario leave_draft_of_lesson(const TempFolder& folder) {
+    Interface ui(window_of_user(folder));
+    ui.pause_at(600 * sim::kMillisecond);
+    ui.apply(app::ShowDialog{app::Dialog::SaveLesson});
+    fill_field(ui, "step_text0", "A leader is elected.");
+    fill_field(ui, "title", "Week 2");
+    ui.click("back_to_run");
+    ui.apply(app::ApplyInputs{sim::Kill{1}});
+    return ui.session().scenario();
+}
+
+TEST(UserFiles, the_draft_of_a_lesson_outlives_its_recording_until_it_is_saved) {
+    const TempFolder folder;
+    const file::Scenario run = leave_draft_of_lesson(folder);
+    std::filesystem::remove(folder.path() / "state" / "last.json");
+    Interface ui(window_of_user(folder));
+    ui.choose({"place_teach", "continue_draft0"});
+    EXPECT_EQ(inputs_of(ui.session()), run.inputs);
+    EXPECT_EQ(ui.session().bookmarks(), run.bookmarks);
+    save_as(ui, "accept", folder.path() / "lesson.json");
+    EXPECT_THAT(ui.program().window_title(), testing::HasSubstr("Week 2"));
+    EXPECT_TRUE(app::TeachingFile(folder.path() / "state" / "teaching.json").lessons.empty());
+}
+
+TEST(UserFiles, the_recording_of_a_lesson_continues_its_draft) {
+    const TempFolder folder;
+    leave_draft_of_lesson(folder);
+    Interface ui({.offers_last_run = true, .folder = folder.path(), .page = "place=teach"});
+    ui.choose({"teach.lesson", "discard_draft", "place_teach"});
+    EXPECT_FALSE(ui.exists("continue_draft0"));
+}
+
 } // namespace
 } // namespace app_tests::practice_helpers

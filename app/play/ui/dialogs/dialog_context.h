@@ -10,6 +10,7 @@
 namespace app {
 
 class LiveSearch;
+struct LessonDraft;
 
 struct FilmProgress {
     int frames_done = 0;
@@ -20,6 +21,7 @@ struct DialogContext {
     const WindowContext& window;
     const Session& session;
     const ViewState& view_state;
+    const LessonDraft& lesson_draft;
     bool lesson_in_control = false; // see RunContext
 
     std::string suggested_path; // the initial path of a file dialog

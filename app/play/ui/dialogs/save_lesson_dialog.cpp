@@ -9,6 +9,7 @@
 #include "app/framework/ui/page_widgets.h"
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
+#include "app/play/files/document.h"
 #include "app/play/lesson/run_as_lesson.h"
 #include "raft/file/text/typed_text.h"
 
@@ -43,27 +44,38 @@ void bookmark_name_rows(const Style& style, const Session& session, Actions& act
 
 } // namespace
 
-void SaveLessonDialog::show(const Style& style, const DialogContext& context, Actions& actions) {
+void save_lesson_dialog(const Style& style, const DialogContext& context, Actions& actions) {
     constexpr float kWidth = 42; // em
     if (!begin_dialog(style, style.text("save_lesson.heading"), "save_lesson_window", kWidth, actions)) return;
+    const LessonDraft& draft = context.lesson_draft;
     {
         const DialogBody body(style);
         prose(style, style.text("save_lesson.about"), style.theme.text);
         section_heading(style, style.text("save_lesson.steps"));
+        const std::size_t action_count = actions.size();
         bookmark_name_rows(style, context.session, actions);
+        const bool has_named_step = actions.size() > action_count;
+        if (has_named_step && draft.key.empty()) actions.emplace_back(StoreLessonDraft{{}, draft.title});
         section_heading(style, style.text("teacher.name"));
-        if (auto typed = text_field("###title", style.text("save_lesson.untitled"), title_)) title_ = std::move(*typed);
+        if (auto typed = text_field("###title", style.text("save_lesson.untitled"), draft.title))
+            actions.emplace_back(StoreLessonDraft{{}, std::move(*typed)});
     }
     ImGui::Dummy({0, style.em * 0.2F});
     const bool can_save = has_named_bookmark(context.session.bookmarks());
     if (primary_button(style, style.imgui_label("save_lesson.save", "accept").c_str(), can_save)) {
         const std::string title =
-            file::normalize_text(title_).empty() ? std::string(style.text("save_lesson.untitled")) : title_;
+            file::normalize_text(draft.title).empty() ? std::string(style.text("save_lesson.untitled")) : draft.title;
         actions.emplace_back(SaveRunAsLesson{{}, title});
     }
     const std::string back = style.imgui_label("save_lesson.back", "back_to_run");
     continue_row(style, back);
     if (ImGui::Button(back.c_str())) actions.emplace_back(ShowDialog{Dialog::None});
+    if (!draft.key.empty()) {
+        const std::string discard = style.imgui_label("save_lesson.discard", "discard_draft");
+        continue_row(style, discard);
+        if (ImGui::Button(discard.c_str()))
+            actions.insert(actions.end(), {RemoveLessonDraft{}, ShowDialog{Dialog::None}});
+    }
     end_dialog();
 }
 

@@ -10,12 +10,12 @@ struct SaveRunAsLesson : ScreenAction { // Handled by RunScreen.
     std::string title;
 };
 
-class SaveLessonDialog {
-  public:
-    void show(const Style& style, const DialogContext& context, Actions& actions);
-
-  private:
-    std::string title_; // stays when the dialog closes, because the user may come back with more bookmarks
+// These two concern the run that was shown last. The feature that keeps the teacher's drafts handles them.
+struct StoreLessonDraft : ScreenAction {
+    std::string title;
 };
+struct RemoveLessonDraft : ScreenAction {};
+
+void save_lesson_dialog(const Style& style, const DialogContext& context, Actions& actions);
 
 } // namespace app
