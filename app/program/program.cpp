@@ -67,8 +67,8 @@ Program::Program(Startup startup)
 }
 
 void Program::open_first_screen(Startup& startup) {
-    if (startup.page == "place=play" && play_.autosave.offered() != nullptr) {
-        apply(ContinueLastRun{}); // as after a reload of the web page
+    if (startup.page == "place=play") {
+        open_play(startup.run_before_reload);
     } else if (!startup.page.empty()) {
         open_page(startup.page);
     } else if (startup.opening) {

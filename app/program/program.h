@@ -95,6 +95,9 @@ class Program {
     ShareLink link() const { return screen().link(); }
     // See Screen::address.
     std::string address() const;
+    // The address of Play does not say which run it shows, and the last recording may be that of another tab. So a tab
+    // keeps this scenario file during a reload. It is empty on other screens.
+    std::string run_for_reload() const;
 
   private:
     Document& document() const { return play_.run->document(); }
@@ -150,6 +153,7 @@ class Program {
     void fit_speed_to(sim::Time duration);
     void watch(const WatchRun& run);
     void begin_run(const CreateCluster& cluster);
+    void open_play(std::string_view run_before_reload);
     void continue_last_run();
     void continue_earlier_run(const std::string& path);
     void continue_run(const file::Scenario& saved);

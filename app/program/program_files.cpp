@@ -192,6 +192,26 @@ void Program::begin_run(const CreateCluster& cluster) {
     document().play_faster(relative_timeout(session().world()));
 }
 
+std::string Program::run_for_reload() const {
+    if (address() != "place=play") return {};
+    const Session& session = document().session();
+    file::Scenario scenario = session.scenario();
+    scenario.until = session.seek_target().value_or(session.now());
+    return file::write_compactly(scenario);
+}
+
+void Program::open_play(std::string_view run_before_reload) {
+    const auto read = file::read_scenario(run_before_reload);
+    if (const auto* own_run = std::get_if<file::Scenario>(&read)) {
+        continue_run(*own_run);
+        play_.autosave.resume_if_recorded(session());
+    } else if (play_.autosave.offered() != nullptr) {
+        continue_last_run();
+    } else {
+        open_page("place=play");
+    }
+}
+
 void Program::continue_last_run() {
     const auto last = play_.autosave.release_offered();
     if (!last) return;

@@ -129,6 +129,7 @@ std::variant<Startup, std::string> prepare_startup(StartupRequest request) {
     startup.settings = stored_settings(folders, startup.languages, request);
     startup.saved_settings = startup.settings;
     startup.is_embedded = request.is_embedded;
+    startup.run_before_reload = request.run_before_reload;
 
     if (const StartupError error = choose_first_screen(startup, request)) return *error;
     if (const StartupError error = override_settings(startup, request)) return *error;

@@ -66,6 +66,7 @@ struct Startup {
     std::optional<sim::Time> at = std::nullopt; // where the scenario is paused
     std::optional<why::Claim> question = std::nullopt;
     std::optional<Notice> notice = std::nullopt;
+    std::string run_before_reload = {}; // see Program::run_for_reload
 };
 
 // Reads everything that the request needs. On failure returns one line that says what is wrong.

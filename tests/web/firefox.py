@@ -63,6 +63,9 @@ class Firefox:
     def get(self, address):
         self.do("browsingContext.navigate", context=self.page, url=address, wait="complete")
 
+    def refresh(self):
+        self.do("browsingContext.reload", context=self.page, wait="complete")
+
     def back(self):
         self.do("browsingContext.traverseHistory", context=self.page, delta=-1)
 

@@ -2,9 +2,12 @@
 
 import json
 import pathlib
+import tempfile
 
 from selenium.webdriver.common.keys import Keys
 
+from one_file_test import download_web_page
+from practice_test import drop
 from promise import test
 
 HERE = pathlib.Path(__file__).resolve().parent
@@ -86,6 +89,42 @@ def two_tabs_on_a_plain_http_site_keep_both_runs(page):
     page.press("4", "k")
     page.has_stored('"kill"')
     page.has_stored('"pause"', "last.1.json")
+
+
+@test()
+def a_reloaded_tab_shows_its_own_run(page):
+    browser, tabs = page.browser, {}
+    with tempfile.TemporaryDirectory() as folder:
+        for name in "Left", "Right":
+            drop(page, {name + ".json": json.dumps({"raftarium": 9, "name": name, "now": 500, "until": 500}).encode()})
+            page.until(lambda: name in browser.title, "the run is open")
+            pathlib.Path(folder, name + ".html").write_text(download_web_page(page), encoding="utf-8")
+        for name, key, node in ("Left", "2", "B"), ("Right", "3", "C"):
+            browser.switch_to.new_window("tab")
+            page.open(pathlib.Path(folder, name + ".html").as_uri())
+            page.press(key, "k")
+            page.has_stored(name)
+            tabs[name] = browser.current_window_handle, [{"at": 500, "do": "kill", "node": node}]
+        for name in "Left", "Right", "Left":
+            tab, inputs = tabs[name]
+            browser.switch_to.window(tab)
+            page.reload()
+            run = json.loads(page.state()[1])
+            assert (run["name"], run["inputs"]) == (name, inputs), run
+        page.press("4", "z")
+        page.has_stored('"pause"')
+        page.has_stored("Right", "last.1.json")
+        assert "last.2.json" not in page.ask("return raftarium.FS.readdir(home + '/.local/state/raftarium')"), "each run is kept once"
+
+
+@test(link="#scenario=story&at=300", firefox=True)
+def a_reloaded_run_is_at_the_same_moment(page):
+    page.press("2", "k")
+    page.has_stored('"kill"')
+    moment = page.state()[0]
+    page.reload()
+    page.until(lambda: page.state()[0] == moment, "the moment is the same")
+    assert '"kill"' in page.state()[1]
 
 
 @test(link="#scenario=story&at=300")

@@ -44,6 +44,13 @@ class Page:
             origin = address.split("#")[0].rstrip("/")
             self.browser.execute_cdp_cmd("Storage.overrideQuotaForOrigin", {"origin": origin, "quotaSize": 1})
         self.browser.get(address)
+        self.opens()
+
+    def reload(self):
+        self.browser.refresh()
+        self.opens()
+
+    def opens(self):
         self.until(lambda: self.ask("return document.getElementById('wait').hidden || document.getElementById('bar').hidden"),
                    "the page opens")
 

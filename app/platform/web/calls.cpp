@@ -32,9 +32,11 @@ extern "C" {
 
 // `link` is the part of the page's address from the '#' on; it may be empty. If the link cannot be opened, passes the
 // error to the script and returns null.
-EMSCRIPTEN_KEEPALIVE Page* raftarium_open(const char* link, bool dark, bool reduced_motion, bool in_frame) {
+EMSCRIPTEN_KEEPALIVE Page* raftarium_open(const char* link, const char* run_before_reload, bool dark,
+                                          bool reduced_motion, bool in_frame) {
     app::StartupRequest request;
     if (*link != 0) request.file = link;
+    request.run_before_reload = run_before_reload;
     request.is_embedded = in_frame;
     request.prefers_dark = dark;
     request.prefers_reduced_motion = reduced_motion;
@@ -245,6 +247,13 @@ EMSCRIPTEN_KEEPALIVE const char* raftarium_merge(Page* page, const char* path, c
     const app::SharedFile* file = page->program().storage().find(path);
     merged = file != nullptr ? file->merge_texts(base, own, stored) : "";
     return merged.c_str();
+}
+
+// See Program::run_for_reload. The text is valid until the next call.
+EMSCRIPTEN_KEEPALIVE const char* raftarium_run_for_reload(Page* page) {
+    static std::string run;
+    run = page->program().run_for_reload();
+    return run.c_str();
 }
 
 // Returns whether the screen asks the user to save a file, because its work cannot be stored.

@@ -49,6 +49,27 @@ function store_files() {
   send_event("not_kept");
 }
 
+// All tabs share the recordings, so each tab keeps its own run in its session storage during a reload. Its frames and its
+// other pages share that storage too, so each has a key of its own, which the entries of the history remember.
+const run_key = history.state?.run_key ?? "raftarium.run." + Math.random();
+function keep_run_for_reload() {
+  const run = raftarium.UTF8ToString(call("run_for_reload", page));
+  try {
+    sessionStorage.removeItem(run_key); // if the run is too large, an older state must not stand in for it
+    if (run) sessionStorage.setItem(run_key, run);
+  } catch { /* the last recording opens instead */ }
+}
+// The run is removed, because it is outdated as soon as the user acts.
+function take_kept_run() {
+  try {
+    const run = sessionStorage.getItem(run_key);
+    sessionStorage.removeItem(run_key);
+    return run ?? "";
+  } catch {
+    return ""; // the browser keeps nothing
+  }
+}
+
 // --- time -----------------------------------------------------------------------------------------------------------
 
 function wake() {
@@ -249,7 +270,7 @@ const services = {
     if (!stays) visits.length = ++position;
     visits[position] = visit;
     try {
-      history[stays ? "replaceState" : "pushState"]({ visit, loaded_at, position }, "", parameters ? "#" + parameters : location.pathname + location.search);
+      history[stays ? "replaceState" : "pushState"]({ visit, loaded_at, position, run_key }, "", parameters ? "#" + parameters : location.pathname + location.search);
     } catch { /* browsers allow only so many entries in a short time */ }
   },
   // These change the focus or take time, so they must not run during a frame of the program.
@@ -456,7 +477,7 @@ async function start() {
   const likes = (what) => Number(matchMedia(what).matches);
   unpack_carried_files();
   const first_link = location.hash || (carried?.link ? "#" + carried.link : "");
-  page = call("open", await unpack(first_link),
+  page = call("open", await unpack(first_link), take_kept_run(),
     likes("(prefers-color-scheme: dark)"), likes("(prefers-reduced-motion: reduce)"), Number(in_frame));
   if (!page) return;
   storage.connect({
@@ -486,6 +507,9 @@ async function start() {
   });
   // The browser asks before it discards homework that exists only in this page.
   addEventListener("beforeunload", (event) => { if (call("has_unstored_work", page)) event.preventDefault(); });
+  addEventListener("pagehide", keep_run_for_reload);
+  // A browser may discard a hidden tab without any further event, and reload it when the user returns.
+  addEventListener("visibilitychange", () => (document.hidden ? keep_run_for_reload() : take_kept_run()));
   early.splice(0).forEach(follow);
   if (in_frame) window.parent.postMessage({ raftarium: "ready" }, "*");
   new ResizeObserver(wake).observe(canvas);

@@ -300,6 +300,19 @@ std::optional<FileProblem> Autosave::resume_earlier(const EarlierRun& earlier, c
     return problem;
 }
 
+void Autosave::resume_if_recorded(const Session& session) {
+    const file::Scenario scenario = session.scenario();
+    for (const EarlierRun& earlier : earlier_runs(writer_.file(), /*include_autosave=*/true)) {
+        const auto recorded = AutosaveFile(earlier.path).load_last();
+        if (!recorded || !is_same_run(*recorded, scenario)) continue;
+        run_ = session.run().identity(0);
+        own_status_ = os::status_of(earlier.path);
+        if (earlier.path == writer_.file()) offered_.reset();
+        break;
+    }
+    refresh_earlier(session);
+}
+
 void Autosave::follow(const history::Identity& before, const history::Run& run) {
     if (run_ == before) run_ = run.identity(0);
 }

@@ -134,6 +134,8 @@ class Autosave {
 
     // Call when the user continues an earlier run.
     std::optional<FileProblem> resume_earlier(const EarlierRun& earlier, const Session& session);
+    // Call when a tab continues its run after a reload. If a file has this run, the next change replaces that file.
+    void resume_if_recorded(const Session& session);
     // Call when adding a server has changed the run's identity from `before`, so that its file is not set aside.
     void follow(const history::Identity& before, const history::Run& run);
 
