@@ -22,10 +22,11 @@ PREFERENCES = {"webgl.force-enabled": True, "browser.shell.checkDefaultBrowser":
 
 
 class Firefox:
-    def __init__(self, size):
+    def __init__(self, size, keeps=True):
+        preferences = PREFERENCES if keeps else PREFERENCES | {"network.cookie.cookieBehavior": 2} # blocks all cookies
         self.profile = tempfile.TemporaryDirectory()
         (pathlib.Path(self.profile.name) / "user.js").write_text(
-            "".join(f"user_pref({json.dumps(name)}, {json.dumps(value)});\n" for name, value in PREFERENCES.items()))
+            "".join(f"user_pref({json.dumps(name)}, {json.dumps(value)});\n" for name, value in preferences.items()))
         # As root, Firefox refuses a HOME that belongs to another user, as it does in GitHub's containers.
         environment = os.environ | {"HOME": self.profile.name}
         self.process = subprocess.Popen(["firefox-esr", "--no-remote", "--profile", self.profile.name,

@@ -173,6 +173,16 @@ def homework_warns_for_as_long_as_the_browser_stores_nothing(page):
     assert page.ask(may_leave)
 
 
+@test(link="#place=teach", keeps=False, firefox=True)
+def homework_can_be_done_with_cookies_blocked(page):
+    with course_site(page, students_page(page)) as site:
+        page.open(site + "homework.html")
+        sign_in(page)
+        answer(page, 1)
+        reads(page, "cannot be stored")
+        assert tasks_in(download(page, "Save a file")) == ["a"]
+
+
 @test(link="#scenario=story&at=600")
 def a_run_and_a_lesson_made_from_it_open_from_one_file(page):
     page.press("2", "k")

@@ -18,7 +18,7 @@ class Page:
 
     def __init__(self, size=(1280, 800), touch=False, firefox=False, keeps=True, has_room=True, site=False):
         self.host = SITE if site else "127.0.0.1"
-        self.browser = Firefox(size) if firefox else self.chromium(size, touch, keeps)
+        self.browser = Firefox(size, keeps) if firefox else self.chromium(size, touch, keeps)
         self.has_room = has_room
 
     @staticmethod

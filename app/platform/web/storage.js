@@ -116,7 +116,10 @@ const storage = (() => {
 
   let program = null; // see connect()
   let is_loaded = false, is_failing = false, is_busy = false, may_be_outdated = false;
-  const other_pages = new BroadcastChannel(kDatabase);
+  let other_pages = null;
+  try {
+    other_pages = new BroadcastChannel(kDatabase);
+  } catch { /* Firefox refuses a channel if cookies are blocked */ }
 
   async function load(file_system) {
     FS = file_system;
@@ -181,7 +184,7 @@ const storage = (() => {
       try {
         const written = await access("readwrite", (files) => exchange(files, reads_all));
         written.forEach((file, name) => known.set(name, file));
-        if (written.size) other_pages.postMessage("changed");
+        if (written.size) other_pages?.postMessage("changed");
         set_failing(false);
       } catch {
         may_be_outdated = true;
@@ -200,7 +203,7 @@ const storage = (() => {
   function connect(callbacks) {
     program = callbacks;
     program.update(is_failing);
-    other_pages.onmessage = refresh;
+    if (other_pages) other_pages.onmessage = refresh;
     // A browser may deliver no messages to a tab in the background, or between files that are opened from the disk.
     for (const type of ["focus", "visibilitychange"]) addEventListener(type, refresh);
     refresh();
@@ -216,6 +219,10 @@ const storage = (() => {
     sync,
     is_failing: () => is_failing,
     // Asks the browser not to delete the files. Firefox asks the user in turn, so this waits until there is homework to lose.
-    persist: () => navigator.storage?.persist?.().catch(() => {}),
+    async persist() {
+      try {
+        await navigator.storage?.persist?.();
+      } catch { /* the browser keeps nothing */ }
+    },
   };
 })();
