@@ -183,6 +183,24 @@ def homework_can_be_done_with_cookies_blocked(page):
         assert tasks_in(download(page, "Save a file")) == ["a"]
 
 
+@test(link="#place=teach")
+def a_page_without_javascript_says_so(page):
+    def visible_links():
+        is_on_top = """const message = document.querySelector("#no-scripts p"), box = message.getBoundingClientRect();
+            return document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2) === message"""
+        assert page.ask(is_on_top), "nothing covers the message"
+        assert page.ask("return document.getElementById('bar').offsetWidth") == 0
+        return page.ask("return [...document.links].filter((link) => link.offsetWidth).length")
+
+    assert page.ask("return getComputedStyle(document.getElementById('no-scripts')).display") == "none"
+    with course_site(page, students_page(page)) as site:
+        page.browser.execute_cdp_cmd("Emulation.setScriptExecutionDisabled", {"value": True})
+        page.browser.refresh()
+        assert visible_links() == 2
+        page.browser.get(site + "homework.html")
+        assert visible_links() == 0, "a saved page has no reading pages beside it"
+
+
 @test(link="#scenario=story&at=600")
 def a_run_and_a_lesson_made_from_it_open_from_one_file(page):
     page.press("2", "k")

@@ -14,7 +14,7 @@ def packed(contents: bytes) -> str:
 
 def with_files(page: str, files: dict[str, str]) -> str:
     elements = "".join(f'<script type="text/plain" id="{name}">{text}</script>\n' for name, text in files.items())
-    return page.replace("<noscript>", elements + "<noscript>", 1)
+    return page.replace("<!-- embedded files -->\n", elements, 1)
 
 
 def main(folder, out):
@@ -28,6 +28,7 @@ def main(folder, out):
         return f"<script>\n{text}</script>"
 
     page = re.sub(r'<link rel="preload"[^>]*>\n', "", page)  # nothing to fetch
+    page = re.sub(r'<p id="reading-links">.*\n', "", page)  # the folder reading/ does not come with the file
     # The files are embedded in the page, so read them only after everything that this needs has been parsed.
     begins = "<script>const program_files = open_program();</script>\n"
     page = page.replace(begins, "", 1).replace('<script src="page.js">', begins + '<script src="page.js">', 1)
