@@ -414,15 +414,21 @@ def a_lost_picture_comes_back(page):
     page.until(lambda: "beat=2" in page.link(), "the lesson goes on")
 
 
+def name_of(act, browser):
+    return act.__name__.replace("_", " ") + (", in Firefox" if "firefox" in browser else "")
+
+
 def main():
+    words = sys.argv[2:]
+    selected = [(act, link, browser) for act, link, browser in TESTS if all(word in name_of(act, browser) for word in words)]
+    if not selected:
+        sys.exit("page_test.py: no test has all of these words in its name: " + " ".join(words))
     serve.Handler.log_message = lambda *_: None
     server = serve.server(FOLDER)
     threading.Thread(target=server.serve_forever, daemon=True).start()
     failed = 0
-    for act, link, browser in TESTS:
-        name = act.__name__.replace("_", " ") + (", in Firefox" if "firefox" in browser else "")
-        if not all(word in name for word in sys.argv[2:]):
-            continue
+    for act, link, browser in selected:
+        name = name_of(act, browser)
         page = None
         try:
             page = Page(**browser)
