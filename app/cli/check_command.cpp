@@ -15,6 +15,7 @@
 #include "raft/core/join.h"
 #include "raft/file/text/typed_text.h"
 #include "raft/raftarium/checked_run.h"
+#include "raft/sim/imported_trace.h"
 
 namespace app {
 namespace {
@@ -85,8 +86,11 @@ int check_files(const CheckOptions& options) {
         code = kExitCheckFailed;
         if (!failure_of(run) && options.required == CheckOptions().required) {
             const std::string advice =
-                "nothing was found to be wrong, but election_safety can be judged only from a leader's role and the "
-                "lines of two nodes; --require none accepts less";
+                run.world.config.imported->has_unread_leader
+                    ? "a line has \"state\": \"leader\", which may hide a second leader; write \"role\" instead"
+                    : "nothing was found to be wrong, but election_safety can be judged only from a leader's role and "
+                      "the "
+                      "lines of two nodes; --require none accepts less";
             report_notes(options.files[i], std::span(&advice, 1));
         }
     }

@@ -68,7 +68,19 @@ bool is_from_leadership(const sim::LogReport* report, raft::Term term) {
 
 // Returns whether the node leads the term only according to another node, which may be mistaken.
 bool leads_by_hearsay(const sim::World& world, NodeId node, raft::Term term) {
-    return std::ranges::count(world.config.imported->leader_reports.at(node), term, &sim::LeaderReport::term) > 0;
+    const sim::ImportedTrace& trace = *world.config.imported;
+    if (std::ranges::count(trace.leader_reports.at(node), term, &sim::LeaderReport::term) == 0) return false;
+    if (trace.known_from.at(node) == sim::kNever) return true;
+    // The state after the node's own first report may confirm it.
+    bool is_confirmed = false;
+    for (const sim::ImportedEvent& event : trace.events) {
+        if (event.at > trace.known_from.at(node)) break;
+        const auto* step = std::get_if<sim::ImportedStep>(&event.payload);
+        if (step == nullptr || event.node != node) continue;
+        const raft::Node& state = trace.states[step->state_index];
+        is_confirmed = state.role == raft::Role::Leader && state.current_term == term;
+    }
+    return !is_confirmed;
 }
 
 // Weighs the finding that a leader lacks a committed entry.

@@ -18,6 +18,10 @@ check_variant 1 lost-snapshot.jsonl '/"at":901/s/"op":"b"/"op":"x"/'
 has .out "violated: log_matching"
 check_variant 1 lost-snapshot.jsonl '/"at":950/a {"at":960,"node":"n2","commit":1}'
 has .out "its commit index decreased without a restart"
+check_variant 0 lost-snapshot.jsonl 's/"snapshot":0,//; s/"snapshot":2.*/"snapshot":3,"log":[]}/'
+expect 0 check conflict-after-restart.jsonl
+expect 1 check applies-after-install.jsonl
+has .out "its applied index decreased"
 expect 0 run slow-disk-snapshot.json --events own.jsonl
 check_variant 0 own.jsonl '1c {"event":"cluster","nodes":["A","B","C"]}'
 
@@ -33,6 +37,8 @@ Jun 04 10:00:08 host2 etcd[100]: b2b2b2b2b2b2b2b2 became leader at term 7
 Jun 04 10:00:08 host3 etcd[100]: c3c3c3c3c3c3c3c3 became leader at term 7
 END
 expect 1 check rivals.log
+has .out "violated: election_safety"
+expect 1 check confirmed-hearsay.jsonl
 has .out "violated: election_safety"
 
 for prefix in '' 'logs/m1.log:' 'etcd-1  | '; do
@@ -54,6 +60,7 @@ expect 0 explain stale-member --at 1000 --why-not some_leader
 expect 1 check state-key-once.jsonl
 has .out "required, but not judged: election_safety"
 has .err 'the key "state" is ignored'
+has .err 'may hide a second leader'
 check_variant 0 state-key-once.jsonl 's/"n3", "state"/"n1", "state"/'
 check_variant 0 state-key-once.jsonl 's/"state": "leader"/"state": "follower"/'
 check_variant 0 state-key-once.jsonl 's/"state": "leader"/"state": "busy"/'

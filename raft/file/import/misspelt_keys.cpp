@@ -74,25 +74,6 @@ void KeyInspector::inspect(const JsonValue& event) {
             if (const auto* entry = std::get_if<JsonValue::Object>(&element.value)) inspect_entry(*entry);
         }
     }
-    find_hidden_leader(*object);
-}
-
-void KeyInspector::find_hidden_leader(const JsonValue::Object& event) {
-    const auto node = std::ranges::find(event, "node", &JsonMember::key);
-    if (hidden_leader_ || node == event.end()) return;
-    const bool may_hide_role = !has_member(event, "role") && !has_member(event, "event");
-    for (const JsonMember& member : event) {
-        const auto* text = std::get_if<std::string>(&member.value.value);
-        if (text == nullptr) continue;
-        if (member.key == "role") {
-            roles_[compact_json(node->value)] = normalize_name(*text);
-        } else if (member.key == "event" && meaning_of(*text).normalized == "becomes_leader") {
-            roles_[compact_json(node->value)] = "leader";
-        } else if (may_hide_role && meaning_of(member.key).synonym_of == "role" && normalize_name(*text) == "leader" &&
-                   roles_[compact_json(node->value)] != "leader") {
-            hidden_leader_ = {member.key, "role"};
-        }
-    }
 }
 
 void KeyInspector::find_command_key(const JsonValue::Object& object) {

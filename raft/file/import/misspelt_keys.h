@@ -30,9 +30,6 @@ class KeyInspector {
     const std::optional<MisspeltKey>& misspelt() const { return misspelt_; }
     // The first key such as "commitIndex" in a line of state without "commit". A logger may mean something else by it.
     const std::optional<MisspeltKey>& synonym() const { return synonym_; }
-    // The first synonym, such as "state", that calls a node the leader although its last "role" does not.
-    const std::optional<MisspeltKey>& hidden_leader() const { return hidden_leader_; }
-
     // Returns an unknown key of entries that may hold their commands, or nullopt if no commands seem to be missed.
     std::optional<std::string> key_of_unread_commands() const;
 
@@ -43,7 +40,6 @@ class KeyInspector {
         std::string_view synonym_of; // the same
     };
 
-    void find_hidden_leader(const JsonValue::Object& event);
     void inspect_entry(const JsonValue::Object& entry);
     void find_command_key(const JsonValue::Object& object);
     const Meaning& meaning_of(const std::string& key);
@@ -51,8 +47,6 @@ class KeyInspector {
     std::map<std::string, Meaning> meanings_; // cached, because every line repeats its keys
     std::optional<MisspeltKey> misspelt_;
     std::optional<MisspeltKey> synonym_;
-    std::optional<MisspeltKey> hidden_leader_;
-    std::map<std::string, std::string> roles_;     // the last one that each node has reported
     std::optional<std::string> command_key_;       // the first synonym of "op"
     std::optional<std::string> unknown_entry_key_; // the first other key of an entry without "op"
 };

@@ -165,17 +165,20 @@ raft::Index find_surviving_snapshot(const Field& list, bool has_dummy, const raf
     std::vector<raft::Entry> entries;
     for (std::size_t i = has_dummy ? 1 : 0; i < count && !list.problem().found(); ++i)
         entries.push_back(read_trace_entry(list.element(i)));
-    const auto agrees_after = [&](raft::Index index) {
+    // Terms alone, or one command that repeats, would also fit entries that the node has received since its restart.
+    const auto is_repeated_after = [&](raft::Index index) {
+        bool has_different_commands = false;
         for (std::size_t i = 0; i < entries.size() && index + i < old_log.last_index(); ++i) {
-            if (!budget.charge_visit(1, list) || !raft::may_be_same(old_log.at(index + i + 1), entries[i]))
-                return false;
+            if (!budget.charge_visit(1, list) || old_log.at(index + i + 1) != entries[i]) return false;
+            has_different_commands |= entries[i].command != entries.front().command;
         }
-        return true;
+        return has_different_commands;
     };
-    if (agrees_after(snapshot_index)) return snapshot_index;
-    // A known entry must confirm the earlier index, because unknown ones agree with anything.
+    const bool continues_snapshot = !entries.empty() && snapshot_index < old_log.last_index() &&
+                                    raft::may_be_same(old_log.at(snapshot_index + 1), entries.front());
+    if (continues_snapshot) return snapshot_index;
     for (raft::Index index = snapshot_index; index > 0 && index + entries.size() > snapshot_index; --index) {
-        if (old_log.term_at(index) != 0 && agrees_after(index - 1)) return index - 1;
+        if (is_repeated_after(index - 1)) return index - 1;
     }
     return snapshot_index;
 }

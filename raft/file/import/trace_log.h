@@ -61,7 +61,7 @@ raft::Index infer_snapshot_index(const Field& list, const raft::Log& old_log, ra
                                  raft::Index commit, WorkBudget& budget);
 
 // Returns the index of the snapshot with which a node has restarted, given the first log that it lists afterwards. That
-// is `snapshot_index`, unless the list contradicts `old_log` there and agrees with it at an earlier index. With
+// is `snapshot_index`, unless the list repeats the commands that `old_log` has after an earlier index. With
 // `has_dummy`, the list's first element stands for the snapshot.
 raft::Index find_surviving_snapshot(const Field& list, bool has_dummy, const raft::Log& old_log,
                                     raft::Index snapshot_index, WorkBudget& budget);

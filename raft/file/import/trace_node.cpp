@@ -79,9 +79,14 @@ void TraceNode::reset_volatile_state() {
 }
 
 void TraceNode::read_disk_write(const Fields& line, const TraceNames& names) {
-    if (!line["term"].present() || !line["voted_for"].present()) return;
-    stored_term_ = line["term"].unsigned_integer(0, sim::kMaxTerm);
-    stored_vote_ = names.node_or_nobody(line["voted_for"]);
+    // Another program may give this event other values, which must not make its trace unreadable.
+    FirstProblem ignored;
+    const Fields write(Field(line.as_field().value(), "", ignored, KeyMatching::Exact));
+    const raft::Term term = write["term"].unsigned_integer(0, sim::kMaxTerm);
+    const raft::NodeId vote = write["voted_for"].present() ? names.node_or_nobody(write["voted_for"]) : raft::kNobody;
+    if (ignored.found()) return;
+    stored_term_ = term;
+    stored_vote_ = vote;
 }
 
 void TraceNode::undo_unstored(const Field& undone, TraceCluster& cluster) {
@@ -171,6 +176,7 @@ std::vector<sim::ImportedStep::ReportedEvent> TraceNode::apply_line(const Fields
     // Events are inferred from how `node_` differs from `before`. A change that needs no such event is made to both.
     raft::Node before = node_;
     const bool was_commit_assumed = is_commit_assumed_;
+    const raft::Index reported_applied = is_applied_assumed_ ? 0 : node_.last_applied;
     read_term(line, kind);
     if (kind) {
         // If the reported event does not begin a term, a change of the term needs an event of its own.
@@ -183,7 +189,7 @@ std::vector<sim::ImportedStep::ReportedEvent> TraceNode::apply_line(const Fields
     }
     const raft::Index old_snapshot_index = snapshot_index_;
     if (const Field snapshot = line["snapshot"]; snapshot.present()) {
-        revert_snapshot(read_index(snapshot), snapshot, cluster);
+        if (!has_listed_log_) revert_snapshot(read_index(snapshot), snapshot, cluster); // only a crash loses one
         compact_up_to(read_index(snapshot), snapshot, cluster);
     }
     read_state(line, cluster);
@@ -195,8 +201,9 @@ std::vector<sim::ImportedStep::ReportedEvent> TraceNode::apply_line(const Fields
         before.configuration = node_.configuration = configuration_of(node_.log.at(members_index).command);
         node_.configuration_index = members_index;
     }
-    // A commit index below an assumed one has not decreased.
-    if (was_commit_assumed) before.commit_index = std::min(before.commit_index, node_.commit_index);
+    // A commit index below an assumed one has not decreased, unless the node has reported that it applied more.
+    if (was_commit_assumed)
+        before.commit_index = std::min(before.commit_index, std::max(node_.commit_index, reported_applied));
     if (node_.role == raft::Role::Leader) leader_logs_[node_.current_term] = node_.log;
     if (!line["waits_for_disk"].present()) {
         stored_term_ = node_.current_term;
@@ -427,7 +434,7 @@ void TraceNode::revert_snapshot(raft::Index index, const Field& field, TraceClus
     node_.snapshot = has_snapshot ? raft::Snapshot(node_.log, index, node_.machine) : raft::Snapshot();
 }
 
-// The trace has shown that the node had committed no more than `index` when it restarted.
+// Lowers the commit and applied indexes to `index`, as far as they are only assumed.
 void TraceNode::lower_assumed_indexes(raft::Index index, const Field& field, TraceCluster& cluster) {
     if (is_commit_assumed_) node_.commit_index = std::min(node_.commit_index, index);
     if (is_applied_assumed_ && index < node_.last_applied) apply_up_to(index, field, cluster);
@@ -446,7 +453,7 @@ void TraceNode::install_snapshot(const raft::NodeEvent& node_event, const Field&
     if (node_event.index < node_.log.last_index()) node_.log.remove_from(node_event.index + 1);
     fill_up_to(node_event.index, node_.log, index_field, cluster.budget);
     commit(node_event.index, index_field, cluster);
-    apply_up_to(node_event.index, index_field, cluster);
+    read_applied(node_event.index, index_field, cluster);
     compact_up_to(node_event.index, index_field, cluster);
 }
 

@@ -103,7 +103,7 @@ class TraceNode {
     ReceivedEntries received_;
     raft::Index snapshot_index_ = 0;              // the last index in its snapshot
     std::map<raft::Term, raft::Log> leader_logs_; // its last log in each term that it has led
-    raft::Term stored_term_ = 0;                  // as far as the trace tells which changes wait for the disk
+    raft::Term stored_term_ = 0;                  // the last term that is known to be on its disk
     raft::NodeId stored_vote_ = raft::kNobody;    // in that term
     bool is_commit_assumed_ = false;
     bool is_applied_assumed_ = false;

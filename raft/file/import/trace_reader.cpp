@@ -10,6 +10,7 @@
 #include "raft/file/import/trace_votes.h"
 #include "raft/file/scenario/input_groups.h"
 #include "raft/file/text/numbers.h"
+#include "raft/file/text/typed_text.h"
 #include "raft/sim/disk_check.h"
 #include "raft/sim/input_fields.h"
 #include "raft/sim/world.h"
@@ -124,6 +125,13 @@ bool changes_log(std::optional<raft::NodeEventKind> kind) {
     return kind == AppendsRequest || kind == AppendsEntries || kind == RemovesConflict || kind == InstallsSnapshot;
 }
 
+// Many programs call the role "state". A logger may mean something else by that key, so it is not read as the role.
+bool has_leader_as_state(const Fields& line) {
+    if (line["role"].present() || !line["state"].present()) return false;
+    const auto* text = std::get_if<std::string>(&line["state"].value()->value);
+    return text != nullptr && normalize_name(*text) == "leader";
+}
+
 // A line that gives the term of the entry which it applies shows that no change of that entry is still to be reported.
 bool confirms_log(std::optional<raft::NodeEventKind> kind, const Fields& line, const raft::Node& node) {
     return kind == raft::NodeEventKind::Applies && line["entry_term"].present() &&
@@ -207,8 +215,10 @@ void TraceReader::add(raft::NodeId node, const Fields& line, auto payload) {
 void TraceReader::read_line(const Fields& line) {
     const Field event = line["event"];
     const std::string kind = event.present() ? event.name("an event's name") : "state";
-    if (kind == sim::kDiskWritten && line["node"].present())
-        nodes_[cluster_.names.node(line["node"])].read_disk_write(line, cluster_.names);
+    if (kind == sim::kDiskWritten && line["node"].present()) {
+        if (const auto node = cluster_.names.find(*line["node"].value()))
+            nodes_[*node].read_disk_write(line, cluster_.names);
+    }
     if (is_ignored_event(kind)) return;
     keys_.inspect(*line.as_field().value());
     advance_time(line["at"]);
@@ -272,13 +282,14 @@ void TraceReader::add_input(const sim::Input& input, const Fields& line) {
         input);
     const bool stops = std::holds_alternative<sim::Kill>(input);
     sim::ImportedInput imported{input};
-    if (stops && line["undone"].present()) {
+    if (stops && line["undone"].present() && std::holds_alternative<JsonValue::Object>(line["undone"].value()->value)) {
         nodes_[node].undo_unstored(line["undone"], cluster_);
         const raft::Node& stored = nodes_[node].node();
         imported.disk = {stored.current_term, stored.voted_for, stored.log};
     }
     if (stops || std::holds_alternative<sim::Restart>(input)) {
         nodes_[node].reset_volatile_state();
+        trace_.states.push_back(nodes_[node].node()); // so that no later step shares a state with an earlier process
         stopped_.at(node) = stops;
         restarted_.at(node) = true;
         silent_.at(node) = false;
@@ -310,10 +321,12 @@ void TraceReader::read_node_event(const std::string& kind, const Fields& line) {
             node.receive(delivery->second);
     }
     std::vector<sim::ImportedStep::ReportedEvent> node_events = node.apply_line(line, event_kind, nodes_, cluster_);
+    if (!event_kind && node.node().role != raft::Role::Leader && has_leader_as_state(line))
+        trace_.has_unread_leader = true;
     if (was_commit_assumed && node.node().commit_index < before.commit_index)
-        correct_assumption(id, &raft::Node::commit_index);
+        correct_assumption(id, &raft::Node::commit_index, line);
     if (was_applied_assumed && node.node().last_applied < before.last_applied)
-        correct_assumption(id, &raft::Node::last_applied);
+        correct_assumption(id, &raft::Node::last_applied, line);
     trace_.known_from.at(id) = std::min(trace_.known_from.at(id), now_);
     const std::uint64_t first_event = node_events.empty() ? 0 : event_count_ + 1; // events are numbered from 1
     mark_doubtful_order(id, line, first_event);
@@ -379,17 +392,16 @@ void TraceReader::set_silent(raft::NodeId node, bool is_silent, const Fields& li
 }
 
 // The node has reported a lower index than was assumed for it, so its states since its restart are lowered too.
-void TraceReader::correct_assumption(raft::NodeId node, raft::Index raft::Node::*index) {
+void TraceReader::correct_assumption(raft::NodeId node, raft::Index raft::Node::*index, const Fields& line) {
     for (auto event = trace_.events.rbegin(); event != trace_.events.rend(); ++event) {
+        if (!cluster_.budget.charge_visit(1, line.as_field())) return;
         if (event->node != node) continue;
         const auto* input = std::get_if<sim::ImportedInput>(&event->payload);
         if (input != nullptr && std::holds_alternative<sim::Restart>(input->input)) return;
-        auto* step = std::get_if<sim::ImportedStep>(&event->payload);
+        const auto* step = std::get_if<sim::ImportedStep>(&event->payload);
         if (step == nullptr) continue;
-        raft::Node state = trace_.states[step->state_index]; // a step before the restart may share it
-        state.*index = std::min(state.*index, nodes_[node].node().*index);
-        step->state_index = trace_.states.size();
-        trace_.states.push_back(std::move(state));
+        raft::Index& assumed = trace_.states[step->state_index].*index;
+        assumed = std::min(assumed, nodes_[node].node().*index);
     }
 }
 
@@ -453,8 +465,7 @@ void TraceReader::record_reported_entries(const raft::Node& node) {
 
 void TraceReader::note_ignored_keys() {
     std::vector<sim::TraceSource::Note>& notes = trace_.source.notes;
-    trace_.has_unread_leader = keys_.hidden_leader().has_value();
-    const auto& synonym = trace_.has_unread_leader ? keys_.hidden_leader() : keys_.synonym();
+    const auto synonym = trace_.has_unread_leader ? MisspeltKey{"state", "role"} : keys_.synonym();
     if (const auto& key = keys_.misspelt() ? keys_.misspelt() : synonym; key && key->meant != "op") {
         const std::vector names{printable(key->written), std::string(key->meant)};
         notes.push_back(

@@ -61,7 +61,7 @@ class TraceReader {
     void mark_doubtful_order(raft::NodeId node, const Fields& line, std::uint64_t first_event);
     void set_silent(raft::NodeId node, bool is_silent, const Fields& line);
     void add(raft::NodeId node, const Fields& line, auto payload);
-    void correct_assumption(raft::NodeId node, raft::Index raft::Node::*index);
+    void correct_assumption(raft::NodeId node, raft::Index raft::Node::*index, const Fields& line);
     void backfill_first_log(const raft::Node& node);
     void add_step(raft::NodeId node, const Fields& line, std::vector<sim::ImportedStep::ReportedEvent> node_events);
     void guess_input_groups();
