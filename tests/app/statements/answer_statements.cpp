@@ -359,10 +359,11 @@ const Registration kAnswers([](Registry& registry) {
         });
     registry.statement("ask.up_to_date.so_equal", [](const Phrase& said, const Context& context) {
         const auto& steps = context.moment.past().steps;
-        const bool may_differ =
-            may_replace_committed(context.world.config.options) && !context.world.config.options.disabled_rules.empty();
+        const raft::Options& options = context.world.config.options;
+        const bool has_no_witness = options.disabled_rules.contains(raft::Rule::ApplyWhatIsCommitted) ||
+                                    (may_replace_committed(options) && !options.disabled_rules.empty());
         return !holds(context, context.world) &&
-               (may_differ || std::ranges::any_of(steps, [&](const auto& step) {
+               (has_no_witness || std::ranges::any_of(steps, [&](const auto& step) {
                     return step->after().last_applied == context.world.committed.index &&
                            step->after().machine.value == context.world.servers[said.node("node")].node.machine.value;
                 }));

@@ -74,6 +74,13 @@ constexpr std::string_view kLateWrongAnswer = R"({
                { "at": 7001, "do": "restart", "node": "A", "fault": "lost_entry" },
                { "at": 8000, "do": "request", "client": 2, "to": "A", "op": "ADD 1" }] })";
 
+// B is elected after all nodes have replaced their only entry by a snapshot.
+constexpr std::string_view kCompactedLogs = R"({
+    "raftarium": 9, "nodes": 3, "snapshot_every": 1, "until": 600,
+    "inputs": [{ "at": 0, "do": "timeout", "node": "A" },
+               { "at": 100, "do": "request", "client": 1, "to": "A", "op": "SET 1" },
+               { "at": 400, "do": "timeout", "node": "B" }] })";
+
 void check_at(const file::Scenario& run, sim::Time at, FindingsByKey& findings, const std::string& notice = {}) {
     Moment moment(0, {run.config, run.inputs, at}, findings);
     check_safety_tab(moment);
@@ -109,7 +116,8 @@ void check_safety_runs(FindingsByKey& findings) {
             std::get<file::Scenario>(file::read_trace("{\"event\":\"cluster\", \"nodes\":3}\n" + lines + '\n')),
             findings);
     }
-    check_safety_run(std::get<file::Scenario>(file::read_scenario(kLateWrongAnswer)), findings);
+    for (const std::string_view text : {kLateWrongAnswer, kCompactedLogs})
+        check_safety_run(std::get<file::Scenario>(file::read_scenario(text)), findings);
 }
 
 } // namespace app_tests::statements

@@ -267,12 +267,15 @@ std::size_t count_answers(const Context& context) {
         std::ranges::count_if(operations(context, context.world.now, /*strict=*/true), is_answered));
 }
 
-// The register may begin with the value of any entry on an initial disk, all of which are SETs.
+// The register may begin with its value after any entry on an initial disk.
 bool may_be_linearizable(const std::vector<check::Operation>& operations, const Context& context) {
     std::set<std::int64_t> initial{0};
     for (const raft::Disk& disk : context.moment.run().config.disks) {
-        for (const raft::Entry& entry : disk.log.entries())
-            initial.insert(entry.command.number);
+        raft::StateMachine machine;
+        for (const raft::Entry& entry : disk.log.entries()) {
+            raft::apply(machine, entry);
+            initial.insert(machine.value);
+        }
     }
     return std::ranges::any_of(initial, [&](std::int64_t value) {
         return check::search_order(operations, value) == check::SearchResult::Found;

@@ -153,7 +153,9 @@ Moment::Moment(std::uint64_t seed, sim::testing::VariedRun run, FindingsByKey& f
       findings_(findings),
       run_(run_for_session(std::move(run))),
       past_(record(run_.config, run_.inputs, run_.moment)),
-      session_({.config = run_.config, .inputs = run_.inputs}) {
+      session_({.config = run_.config,
+                .inputs = run_.inputs,
+                .until = run_.config.imported ? std::optional(run_.moment) : std::nullopt}) {
     seek_to(session_, now());
 }
 
