@@ -15,7 +15,8 @@
 #include "raft/core/join.h"
 #include "raft/file/text/typed_text.h"
 #include "raft/raftarium/checked_run.h"
-#include "raft/sim/imported_trace.h"
+#include "raft/sim/capabilities.h"
+#include "raft/sim/trace_source.h"
 
 namespace app {
 namespace {
@@ -46,6 +47,16 @@ std::string plain_verdict(const raftarium::Verdict& verdict, const raftarium::Ch
     if (verdict.outcome == raftarium::Verdict::Outcome::Violated) return "A violation was found in " + name + '.';
     if (verdict.passed() || run.differs_at) return "No violation was found in " + name + '.';
     return "There is too little data to judge " + name + '.';
+}
+
+// Says what a trace needs so that Election Safety can be judged.
+std::string advice_on_election_safety(const sim::TraceSource& source) {
+    const bool ignores_roles = std::ranges::any_of(source.notes, [](const sim::TraceSource::Note& note) {
+        return note.id == "misspelt_key" && std::ranges::count(note.values, "role") > 0;
+    });
+    if (ignores_roles) return "the ignored key may hide a second leader; write \"role\" instead";
+    return "nothing was found to be wrong, but election_safety can be judged only from a leader's role and the "
+           "lines of two nodes; --require none accepts less";
 }
 
 int check_files(const CheckOptions& options) {
@@ -85,12 +96,7 @@ int check_files(const CheckOptions& options) {
         if (verdict.passed()) continue;
         code = kExitCheckFailed;
         if (!failure_of(run) && options.required == CheckOptions().required) {
-            const std::string advice =
-                run.world.config.imported->has_unread_leader
-                    ? "a line has \"state\": \"leader\", which may hide a second leader; write \"role\" instead"
-                    : "nothing was found to be wrong, but election_safety can be judged only from a leader's role and "
-                      "the "
-                      "lines of two nodes; --require none accepts less";
+            const std::string advice = advice_on_election_safety(*sim::Capabilities(run.world).source());
             report_notes(options.files[i], std::span(&advice, 1));
         }
     }

@@ -122,7 +122,9 @@ Evidence weigh_removal(const Violation& violation, const LogReports& reports, co
     if (before == nullptr || !is_known_to_have(*before, violation.index, violation.expected))
         return Evidence::Overturned;
     if (reports.next == nullptr || reports.next->may_be_longer) return Evidence::Overturned;
-    if (!reports.next->follows_restart) return Evidence::Conclusive;
+    // Of several simultaneous reports, only the first is marked as following the restart.
+    if (std::none_of(before + 1, reports.next + 1, std::mem_fn(&sim::LogReport::follows_restart)))
+        return Evidence::Conclusive;
     // A crash may lose an entry that the node had reported, but had neither stored nor acknowledged.
     raft::NodeSet holders;
     for (const sim::Server& server : world.servers) {

@@ -77,13 +77,20 @@ Scenario correct_run(std::uint64_t seed) {
     return run;
 }
 
+void expect_no_accusation(std::uint64_t seed) {
+    const std::string trace = exported_events(correct_run(seed), /*has_lengths=*/seed % 3 == 0);
+    const check::Verdict verdict = play_checked(load_trace(trace)).verdict;
+    EXPECT_TRUE(verdict.violations.empty() && verdict.suspicions.empty())
+        << "seed " << seed << ": " << raftarium::describe(verdict);
+}
+
 TEST(RoundTripVerdict, neither_accuses_nor_suspects_a_correct_run) {
-    for (std::uint64_t seed = 1; seed <= sim::testing::run_count(40); ++seed) {
-        const std::string trace = exported_events(correct_run(seed), /*has_lengths=*/seed % 3 == 0);
-        const check::Verdict verdict = play_checked(load_trace(trace)).verdict;
-        EXPECT_TRUE(verdict.violations.empty() && verdict.suspicions.empty())
-            << "seed " << seed << ": " << raftarium::describe(verdict);
-    }
+    for (std::uint64_t seed = 1; seed <= sim::testing::run_count(40); ++seed)
+        expect_no_accusation(seed);
+}
+
+TEST(RoundTripVerdict, accuses_no_correct_run_in_a_rare_situation) {
+    expect_no_accusation(395); // the first message after a crash brings back the entries that the crash has lost
 }
 
 // The other counterexamples show a stall or a wrong answer to a client, and a trace is not checked for those.

@@ -16,7 +16,7 @@ std::vector<std::string> broken_traces() {
     const std::string leads = R"({"node":"A", "term":1, "role":"leader", "log":[{"term":1, "op":"SET 1"}]})";
     const std::string commits = leads + R"(
         {"node":"B", "term":1, "log":[{"term":1, "op":"SET 1"}]}
-        {"node":"A", "commit":1, "applied":1})";
+        {"node":"A", "commit":1, "event":"applies", "index":1})";
     // When all nodes have left a term, the monitor forgets who committed in it.
     const std::string forgets = commits + R"(
         {"node":"A", "term":2}

@@ -81,7 +81,7 @@ TEST(LongRun, only_the_first_events_and_answers_of_a_resumed_node_are_shown) {
     history::Run run = run_with_absence(sim::Pause{kAbsent}, sim::Resume{kAbsent});
     const app::MomentText text =
         app::text_of_moment(run.history(0), kReturn, true, app_tests::languages().get("en").catalog);
-    EXPECT_EQ(std::ranges::count(text.sentences, "E resumes", &app::Sentence::title), 1);
+    EXPECT_EQ(std::ranges::count(text.sentences, "E is resumed", &app::Sentence::title), 1);
     ASSERT_LT(text.other_titles.size(), 100U);
     EXPECT_THAT(text.other_titles.back(), testing::EndsWith(" more"));
 
