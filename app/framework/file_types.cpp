@@ -15,7 +15,7 @@ std::string with_extension(Dialog dialog, const std::string& path, const std::st
     if (path.empty() || (dialog != Dialog::Save && dialog != Dialog::SaveText)) return path;
     const std::string typed = normalized_extension(path);
     const std::string suggested = normalized_extension(suggestion);
-    // The user may prefer "marks.txt" to "marks.csv", but the end of "week3.1" is not an extension.
+    // The user may prefer a .txt file to a .csv file, but the end of "week3.1" is not an extension.
     const bool is_other_type = dialog == Dialog::SaveText && std::ranges::count(kOpenableExtensions, typed) > 0;
     return typed == suggested || is_other_type ? path : path + suggested;
 }

@@ -199,8 +199,15 @@ TEST(ReportedLeader, lasts_while_a_member_follows_it) {
     };
     EXPECT_EQ(sim::current_leader(at_end(trace_of(named))), 2);
     EXPECT_EQ(sim::current_leader(at_end(trace_of(named + "10:00:03 b became follower at term 5\n"))), std::nullopt);
-    EXPECT_THAT(violations_in(trace_of(named + "10:00:03 raft.node: a elected leader d at term 4\n")),
-                testing::ElementsAre(testing::StartsWith("election_safety")));
+
+    // Neither rival says itself that it leads, so nothing is proved.
+    const Scenario rivals = trace_of(named + "10:00:03 raft.node: a elected leader d at term 4\n");
+    sim::Cursor cursor(rivals.config);
+    check::Monitor monitor(cursor.world());
+    cursor.play({}, *rivals.until, monitor);
+    EXPECT_TRUE(monitor.violations().empty());
+    ASSERT_EQ(monitor.suspicions().size(), 1U);
+    EXPECT_EQ(monitor.suspicions().front().property, check::Property::ElectionSafety);
 }
 
 } // namespace

@@ -150,7 +150,8 @@ TEST(Dslogs, accuse_nobody_if_most_lines_are_skipped) {
     EXPECT_THAT(violations_in(converted(two_leaders + other + other)), ElementsAre(StartsWith("election_safety")));
     const std::string log = two_leaders + other + other + other;
     EXPECT_THAT(violations_in(converted(log)), IsEmpty());
-    EXPECT_THAT(conversion_of(log).notes.at(0), testing::AllOf(StartsWith("only 2 of 5 lines"), HasSubstr("recipe")));
+    EXPECT_THAT(conversion_of(log).notes.at(0), HasSubstr("lead term 1: S0, S1"));
+    EXPECT_THAT(conversion_of(log).notes.at(1), testing::AllOf(StartsWith("only 2 of 5 lines"), HasSubstr("recipe")));
 }
 
 TEST(Dslogs, accuse_nobody_if_no_leader_is_found) {
