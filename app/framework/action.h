@@ -54,6 +54,7 @@ struct Notice {
     // `digit` is as in CommandState.
     std::optional<Command> refused = {};
     std::size_t digit = 0;
+    bool expires = true; // otherwise it stays until it is dismissed or replaced
 };
 
 std::string text_of(const Notice& notice, const render::Catalog& catalog);

@@ -311,7 +311,10 @@ void Program::report_file_set_aside() {
     if (view_state_.notice && view_state_.notice->is_error) return;
     std::optional<std::filesystem::path> path = storage_.take_set_aside();
     if (!path) path = play_.autosave.take_set_aside();
-    if (path) show_error(view_state_, "error.set_aside", path->string());
+    if (!path) return;
+    Notice notice = error_notice("error.set_aside", path->string());
+    notice.expires = false; // nothing else tells the user where the file is
+    show_notice(view_state_, std::move(notice));
 }
 
 double Program::seconds_until_change() const {

@@ -303,7 +303,7 @@ void tick(ViewState& view_state, double seconds) {
     // A notice does not age while the seek progress is shown in its place.
     if (!view_state.notice || view_state.seeking_for >= kSeekProgressDelay) return;
     view_state.notice_age += seconds;
-    if (view_state.notice_age >= kNoticeSeconds) view_state.notice.reset();
+    if (view_state.notice->expires && view_state.notice_age >= kNoticeSeconds) view_state.notice.reset();
 }
 
 double seconds_until_view_change(const ViewState& view_state) {
@@ -312,7 +312,8 @@ double seconds_until_view_change(const ViewState& view_state) {
     if (view_state.hovered && view_state.hovered_for < kHoverDelay) soonest = kHoverDelay - view_state.hovered_for;
     if (view_state.seconds_since_key_press < kKeyDisplaySeconds)
         soonest = std::min(soonest, kKeyDisplaySeconds - view_state.seconds_since_key_press);
-    if (view_state.notice) soonest = std::min(soonest, kNoticeSeconds - view_state.notice_age);
+    if (view_state.notice && view_state.notice->expires)
+        soonest = std::min(soonest, kNoticeSeconds - view_state.notice_age);
     return soonest;
 }
 

@@ -79,6 +79,7 @@ TEST(UserFiles, each_damaged_file_gets_a_notice) {
     for (const std::string& name : names)
         app::write_user_file(folder.path() / (name + ".json"), name);
     Interface ui(window_of_user(folder));
+    ui.program().idle(60); // the first notice waits for the user
     std::set<std::string> contents;
     for (std::size_t i = 0; i < names.size(); ++i) {
         contents.insert(read_text_file(ui.view_state().notice.value().values.at(0).second));
