@@ -25,6 +25,15 @@ has .out "its applied index decreased"
 expect 0 run slow-disk-snapshot.json --events own.jsonl
 check_variant 0 own.jsonl '1c {"event":"cluster","nodes":["A","B","C"]}'
 
+# A snapshot replaces a stale entry. In a trace that lists only changes, the same line commits that entry.
+expect 0 check snapshot-by-first.jsonl
+check_variant 1 snapshot-by-first.jsonl '/"at":420/s/,"first".*/}/'
+has .out "violated: state_machine_safety"
+check_variant 1 snapshot-by-first.jsonl '/"at":410/a {"at":415,"node":"n3","first":2,"log":[]}'
+has .out "violated: state_machine_safety"
+check_variant 1 snapshot-by-first.jsonl '/"at":500/s/"first".*/"first":1,"log":[{"term":1,"op":"stale"}]}/'
+has .out "violated: state_machine_safety"
+
 # An old etcd takes the sender of a response for the leader.
 expect 0 check false-violation.log --require none
 expect 0 run false-violation.log

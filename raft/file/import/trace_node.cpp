@@ -412,10 +412,34 @@ void TraceNode::read_log(const Fields& line, TraceCluster& cluster) {
         }
         first = snapshot_index_;
     }
-    // A gap before the first listed entry implies a snapshot.
-    if (node_.log.last_index() > 0 && first > node_.log.last_index() + 1) compact_up_to(first - 1, list, cluster);
+    const bool has_first = line["first"].present() && !starts_with_dummy_entry && !is_number;
+    const bool begins_later = has_first && first > previous_first_;
+    if (has_first) note_use_of_first(line, first, cluster);
+    // Only a snapshot explains a gap before the first listed entry.
+    const bool has_gap = node_.log.last_index() > 0 && first > node_.log.last_index() + 1;
+    if (has_gap || (begins_later && omits_stale_entry(first, cluster))) compact_up_to(first - 1, list, cluster);
     read_trace_log(list, first, snapshot_index_, node_.log, cluster.budget);
     if (!cluster.reports_applied) apply_up_to(std::min(node_.commit_index, node_.log.last_index()), list, cluster);
+}
+
+// Call it before the line's log and commit index are read.
+void TraceNode::note_use_of_first(const Fields& line, raft::Index first, TraceCluster& cluster) {
+    const raft::Index previous = std::exchange(previous_first_, first);
+    const raft::Index commit = line["commit"].present() ? read_index(line["commit"]) : node_.commit_index;
+    // A snapshot covers only committed entries.
+    if (first > previous && first > commit + 1) cluster.lists_changes = true;
+    // A leader never changes an entry, so a list of changes would not repeat one.
+    if (node_.role == raft::Role::Leader && first == previous && first <= node_.log.last_index())
+        cluster.lists_whole_logs = true;
+}
+
+// Returns whether the node's whole log now begins after an uncommitted entry of an earlier term. The leader's snapshot
+// may have replaced that entry (§7), so the node must not seem to commit it.
+bool TraceNode::omits_stale_entry(raft::Index first, const TraceCluster& cluster) const {
+    if (!cluster.lists_whole_logs || cluster.lists_changes || node_.role != raft::Role::Follower) return false;
+    const raft::Index omitted = first - 1;
+    return omitted > node_.commit_index && omitted <= node_.log.last_index() &&
+           node_.log.term_at(omitted) < node_.current_term;
 }
 
 void TraceNode::compact_up_to(raft::Index index, const Field& field, TraceCluster& cluster) {

@@ -22,6 +22,10 @@ struct TraceCluster {
     WorkBudget budget;
     raft::NodeSet nodes_with_log; // the nodes for which the trace has reported where the log ends
     sim::ReportedDetails details{};
+    // Loggers use the key "first" either to list only the changes of a log, or to list all of it after the snapshot.
+    // These say which of the two the lines so far have shown.
+    bool lists_changes = false;
+    bool lists_whole_logs = false;
 };
 
 // The entries most recently delivered to a node. They are used if the trace reports only how many the node appended.
@@ -81,6 +85,8 @@ class TraceNode {
     void enter_term(raft::Term term);
     // Reads the log, including its first index, which determines what the snapshot covers.
     void read_log(const Fields& line, TraceCluster& cluster);
+    void note_use_of_first(const Fields& line, raft::Index first, TraceCluster& cluster);
+    bool omits_stale_entry(raft::Index first, const TraceCluster& cluster) const;
     void compact_up_to(raft::Index index, const Field& field, TraceCluster& cluster);
     void revert_snapshot(raft::Index index, const Field& field, TraceCluster& cluster);
     void lower_assumed_indexes(raft::Index index, const Field& field, TraceCluster& cluster);
@@ -105,6 +111,7 @@ class TraceNode {
     std::map<raft::Term, raft::Log> leader_logs_; // its last log in each term that it has led
     raft::Term stored_term_ = 0;                  // the last term that is known to be on its disk
     raft::NodeId stored_vote_ = raft::kNobody;    // in that term
+    raft::Index previous_first_ = 1;              // in its last line with that key and a list of entries
     bool is_commit_assumed_ = false;
     bool is_applied_assumed_ = false;
     bool has_listed_log_ = true; // since its last restart
