@@ -210,6 +210,9 @@ struct ShowTab {
 struct AskWhyNot { // Asks why the claim is false. Without a claim, the Why tab explains events again.
     std::optional<why::Claim> claim;
 };
+struct ExplainEvent { // The Why tab explains this event of the current moment, until the time or the selection changes.
+    std::uint64_t number = 0;
+};
 struct ShowNextTab {}; // A collapsed panel opens, shows the next tab, and closes after the last tab.
 struct ShowDialog {
     Dialog dialog = Dialog::None;
@@ -302,12 +305,13 @@ struct HoldRequest { // Keeps a request to a node back while lacks_leader() is t
 };
 
 using ViewAction =
-    std::variant<Select, CloseActionCard, ToggleSelected, SelectNodes, Hover, OpenMenu, ShowTab, AskWhyNot, ShowNextTab,
-                 ShowDialog, ShowHelpPage, PressedKey, FocusRequestBox, FocusNextPart, LeaveKeyboardFocus,
-                 ShowTimeRange, FilterLane, ShowHeartbeats, ShowAllMessages, ShowLogsFrom, ToggleMinorEvents,
-                 ToggleEventExpanded, ToggleRuleExpanded, TogglePropertyExpanded, RememberStepKind, DismissNotice,
-                 ClosePanel, DismissHint, ShowNotice, ZoomToNode, Compare, SelectNext, HideClients, ShowAllClients,
-                 SetLineTool, RequestForm, HoldRequest, ShowLogTable, ToggleVariables, OpenMessage, BlankScreen>;
+    std::variant<Select, CloseActionCard, ToggleSelected, SelectNodes, Hover, OpenMenu, ShowTab, AskWhyNot,
+                 ExplainEvent, ShowNextTab, ShowDialog, ShowHelpPage, PressedKey, FocusRequestBox, FocusNextPart,
+                 LeaveKeyboardFocus, ShowTimeRange, FilterLane, ShowHeartbeats, ShowAllMessages, ShowLogsFrom,
+                 ToggleMinorEvents, ToggleEventExpanded, ToggleRuleExpanded, TogglePropertyExpanded, RememberStepKind,
+                 DismissNotice, ClosePanel, DismissHint, ShowNotice, ZoomToNode, Compare, SelectNext, HideClients,
+                 ShowAllClients, SetLineTool, RequestForm, HoldRequest, ShowLogTable, ToggleVariables, OpenMessage,
+                 BlankScreen>;
 
 // --- Lesson actions, handled by the LessonPlayer of Document ---
 // Pages take ContinueLesson, LessonBack and ChooseAnswer too, as the keys for "next", "back" and the digits.

@@ -301,6 +301,7 @@ Outcome go_to_cause(const CommandState& state) {
     if (earlier->node < state.world.node_count()) {
         outcome.actions.emplace_back(Select{render::NodeTarget{earlier->node}});
     }
+    outcome.actions.emplace_back(ExplainEvent{earlier->number});
     return outcome;
 }
 

@@ -78,6 +78,16 @@ std::optional<Sentence> newest_event(const Session& session, const EventListData
     return is_input_newer ? input : listed;
 }
 
+// Returns the sentence that the event list has for an event, which may describe a whole group of inputs. An event that
+// is not listed gets a sentence of its own.
+Sentence sentence_in_moment(const history::History& history, std::uint64_t number, const render::Catalog& catalog) {
+    const auto [page, record] = history.event(number);
+    const MomentText moment = text_of_moment(history, record.at, /*include_minor=*/false, catalog);
+    const auto listed = std::ranges::find(moment.sentences, number, &Sentence::number);
+    if (listed != moment.sentences.end()) return *listed;
+    return sentence_of(page, record, history.newest_world().node_count(), catalog);
+}
+
 // Adds the flaws that have led to the event, unless its sentence names them already.
 void add_earlier_flaws(Sentence& sentence, const history::History& history, const render::Catalog& catalog) {
     const history::RecordedEvent event = history.event(sentence.number);
@@ -162,8 +172,13 @@ std::optional<Sentence> cached_newest_event(WhyCache& cache, const Session& sess
                        .minor_events = view_state.minor_events,
                        .playing = session.playing(),
                        .node = node,
+                       .explained_event = view_state.explained_event,
                        .language = std::string(language)};
-    return cache.newest_event.get(std::move(key), [&] { return newest_event(session, list, node, catalog); });
+    return cache.newest_event.get(std::move(key), [&] {
+        return view_state.explained_event != 0
+                   ? sentence_in_moment(session.history(), view_state.explained_event, catalog)
+                   : newest_event(session, list, node, catalog);
+    });
 }
 
 // Returns nullopt if no trials can run: while time runs, and in an imported trace, which cannot be simulated further.
@@ -185,7 +200,7 @@ const WhyData& why_data(WhyCache& cache, const Session& session, const EventList
     const sim::World& world = session.world();
     const bool has_question = view_state.question && why::is_applicable(*view_state.question, world);
     std::optional<Sentence> sentence;
-    if (!has_question && captioned_event != 0 && !view_state.selected_node()) {
+    if (!has_question && captioned_event != 0 && !view_state.selected_node() && view_state.explained_event == 0) {
         const auto [page, record] = session.history().event(captioned_event);
         sentence = sentence_of(page, record, world.node_count(), catalog);
         if (history::is_wrong_answer(record, session.history().operations())) mark_as_wrong(*sentence, catalog);

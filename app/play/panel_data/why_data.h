@@ -112,6 +112,7 @@ struct NewestEventKey {
     bool minor_events = false;
     bool playing = false;
     std::optional<raft::NodeId> node;
+    std::uint64_t explained_event = 0;
     std::string language;
 
     friend bool operator==(const NewestEventKey&, const NewestEventKey&) = default;
@@ -126,7 +127,7 @@ struct WhyCache {
 };
 
 // `list` is the event list at the current time; its newest event is explained. If no node is selected, the event
-// with the number `captioned_event` is explained instead, unless that is 0.
+// with the number `captioned_event` is explained instead, unless that is 0. ExplainEvent overrides both.
 const WhyData& why_data(WhyCache& cache, const Session& session, const EventListData& list, const ViewState& view_state,
                         std::string_view language, const render::Catalog& catalog, std::uint64_t captioned_event = 0);
 

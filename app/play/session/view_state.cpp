@@ -143,6 +143,7 @@ void select(ViewState& view_state, raft::NodeSet nodes, std::optional<raft::Node
     view_state.multi_selection = nodes.size() > 1 ? nodes : raft::NodeSet();
     const auto preferred = newest ? newest : view_state.selected_node();
     view_state.selected.reset();
+    view_state.explained_event = 0;
     for (raft::NodeId node = 0; node < raft::kMaxNodes; ++node) {
         const bool better = !view_state.selected || preferred == node;
         if (nodes.contains(node) && better) view_state.selected = render::NodeTarget{node};
@@ -162,6 +163,7 @@ void apply(ViewState& view_state, const ViewAction& action) {
         raft::Overloaded{
             [&](const Select& select) {
                 view_state.selected = select.target;
+                view_state.explained_event = 0;
                 view_state.selected_in = select.picture;
                 view_state.card_open = select.opens_card;
                 view_state.multi_selection = {};
@@ -205,6 +207,7 @@ void apply(ViewState& view_state, const ViewAction& action) {
                 reveal_panel(view_state);
                 view_state.panel_revealed = true; // the next frame finds out whether the tab was hidden
             },
+            [&](const ExplainEvent& event) { view_state.explained_event = event.number; },
             [&](ShowNextTab) { show_next_tab(view_state); },
             [&](ClosePanel) { view_state.panel_revealed = false; },
             [&](const ShowDialog& show) { view_state.dialog = show.dialog; },
@@ -397,7 +400,10 @@ void sync_with_session(ViewState& view_state, const Session& session) {
     if (view_state.now != session.now()) follow_playhead(view_state, session.now());
     const bool changed = view_state.inputs_identity != session.identity() || view_state.version != session.version() ||
                          view_state.now != session.now();
-    if (changed) view_state.seconds_unchanged = 0;
+    if (changed) {
+        view_state.seconds_unchanged = 0;
+        view_state.explained_event = 0;
+    }
     view_state.inputs_identity = session.identity();
     view_state.version = session.version();
     view_state.now = session.now();

@@ -34,6 +34,7 @@ struct RunView {
     bool menu_requested = false;
     std::optional<raft::Entry> question_entry; // the entry that the question is about; another one may replace it later
     std::optional<why::Claim> question;        // the claim for which the user asks "why not?"
+    std::uint64_t explained_event = 0;         // see ExplainEvent; 0: the latest event
     raft::Index logs_from = 0; // the first column of the log table; 0: follow the selection or the newest entries
     // Whether the user wants the logs as a table or beside the nodes; nullopt: as the lesson says, or else as a table.
     std::optional<bool> log_table;

@@ -141,7 +141,9 @@ void event_section(const Style& style, const ViewState& view_state, std::string_
         const RowState row_state = evidence_row(style, row, id.c_str());
         if (events[i].node < raft::kMaxNodes)
             highlight(row_state, render::NodeTarget{events[i].node}, view_state, actions);
-        if (row_state.pressed) actions.emplace_back(GoTo{events[i].at});
+        if (!row_state.pressed) continue;
+        actions.emplace_back(GoTo{events[i].at});
+        actions.emplace_back(ExplainEvent{events[i].number});
     }
     if (is_short) return;
     const std::string text = show_all

@@ -93,6 +93,28 @@ TEST(Why, goes_back_from_a_leader_to_the_timer_that_began_its_election) {
     EXPECT_EQ(ui.session().now(), began);
 }
 
+TEST(Why, explains_the_cause_that_was_followed_even_if_the_event_list_folds_it) {
+    Interface ui;
+    ui.pause_at(600 * kMs);
+    ui.apply(app::ApplyInputs{sim::Load{1, 10, {}, {raft::Op::Add, 1}}});
+    ui.pause_at(5000 * kMs);
+    ui.key(ImGuiKey_W, ImGuiMod_Shift);
+    for (int i = 0; i < 2; ++i) { // from a commit to a follower's append, and from there to the leader's AppendEntries
+        ui.run_frames(2);
+        const app::ExplainedEvent effect = why_data_of(ui).event.value();
+        const auto cause =
+            std::ranges::find_if(effect.causes, [&](const auto& it) { return it.at < effect.sentence.at; });
+        ASSERT_NE(cause, effect.causes.end());
+        ui.key(ImGuiKey_W, ImGuiMod_Shift);
+        ui.run_frames(2);
+        EXPECT_EQ(ui.session().now(), cause->at);
+        EXPECT_EQ(why_data_of(ui).event.value().sentence.title, cause->title);
+    }
+    ui.pause_at(700 * kMs);
+    ui.run_frames(2);
+    EXPECT_LE(why_data_of(ui).event.value().sentence.at, 700 * kMs);
+}
+
 TEST(Why, is_offered_in_the_context_menu) {
     Interface ui = partitioned();
     ui.pause_at(1450 * kMs);
