@@ -529,12 +529,15 @@ file::Scenario Session::scenario() const {
     scenario.bookmarks = bookmarks_;
     const history::History& known = history();
     const sim::InputSequence inputs = run_.inputs(branch_);
+    if (fingerprints_.identity != known.identity()) fingerprints_ = {known.identity(), {}};
     const std::size_t step = known.keyframe_count() / kMaxCheckpoints + 1;
     for (std::size_t i = step; i < known.keyframe_count(); i += step) {
         const sim::Cursor& cursor = known.keyframe(i).start;
         // Skip a keyframe if more inputs follow at the same time.
         if (cursor.inputs_applied() != inputs.count_until(cursor.now())) continue;
-        scenario.checkpoints.push_back({cursor.now(), file::fingerprint(cursor.world())});
+        const auto [cached, is_new] = fingerprints_.by_keyframe.try_emplace(i);
+        if (is_new) cached->second = file::fingerprint(cursor.world());
+        scenario.checkpoints.push_back({cursor.now(), cached->second});
     }
     return scenario;
 }

@@ -235,6 +235,13 @@ class Session {
         std::optional<why::WrongAnswer> wrong;
     };
     mutable CheckedAnswers checked_answers_;
+
+    // A cache for scenario(), which may be called for each typed character. A fingerprint reads all logs.
+    struct Fingerprints {
+        history::Identity identity;
+        std::map<std::size_t, std::uint64_t> by_keyframe;
+    };
+    mutable Fingerprints fingerprints_;
     std::optional<Notice> pending_notice_;
 
     UndoHistory undo_;
