@@ -3,11 +3,33 @@
 #include <algorithm>
 
 #include "app/framework/lesson_library.h"
+#include "raft/sim/cursor.h"
 
 namespace app {
+namespace {
+
+sim::World world_at_end_of(const file::Scenario& scenario) {
+    sim::Cursor cursor(scenario.config);
+    cursor.play(sim::InputSequence(scenario.inputs), scenario.until.value_or(0));
+    return cursor.world();
+}
+
+} // namespace
 
 ChallengeMaker::ChallengeMaker(file::Scenario start, sim::World world, const Languages& languages)
     : start_(std::move(start)), world_(std::move(world)), goals_(offered_goals(world_, languages)) {
+    start_search();
+}
+
+ChallengeMaker::ChallengeMaker(file::Scenario start, const RunDraft& stored, const Languages& languages)
+    : start_(std::move(start)),
+      world_(world_at_end_of(start_)),
+      goals_(offered_goals(world_, languages)),
+      draft_{.title = stored.title} {
+    const auto goal = std::ranges::find(goals_, stored.goal, &OfferedGoal::condition);
+    if (goal != goals_.end()) draft_.goal = static_cast<std::size_t>(goal - goals_.begin());
+    for (const auto& [key, is_allowed] : lesson::kMoveKeys)
+        draft_.moves.*is_allowed = std::ranges::count(stored.moves, key) > 0;
     start_search();
 }
 
@@ -23,15 +45,6 @@ RunDraft ChallengeMaker::to_stored() const {
         if (draft_.moves.*is_allowed) stored.moves.emplace_back(key);
     }
     return stored;
-}
-
-void ChallengeMaker::restore(const RunDraft& stored) {
-    ChallengeDraft draft{.title = stored.title};
-    const auto goal = std::ranges::find(goals_, stored.goal, &OfferedGoal::condition);
-    if (goal != goals_.end()) draft.goal = static_cast<std::size_t>(goal - goals_.begin());
-    for (const auto& [key, is_allowed] : lesson::kMoveKeys)
-        draft.moves.*is_allowed = std::ranges::count(stored.moves, key) > 0;
-    edit(draft);
 }
 
 // The search starts from the text of the file, so that it sees what a student will see.

@@ -16,6 +16,8 @@ class ChallengeMaker {
   public:
     // `world` is the state at the end of the scenario `start`.
     ChallengeMaker(file::Scenario start, sim::World world, const Languages& languages);
+    // Continues a draft. `start` is its run, which is played again.
+    ChallengeMaker(file::Scenario start, const RunDraft& stored, const Languages& languages);
 
     const sim::World& world() const { return world_; }
     const std::vector<OfferedGoal>& goals() const { return goals_; }
@@ -30,8 +32,6 @@ class ChallengeMaker {
 
     void edit(const ChallengeDraft& draft);
     RunDraft to_stored() const;
-    // Takes over the choices of a draft that has the same start.
-    void restore(const RunDraft& stored);
     // Does the work of one frame while the status is Searching.
     void continue_search();
 

@@ -62,6 +62,8 @@ void draw_maker_status(const Style& style, const ChallengeMaker& maker) {
 
 void challenge_form(const PageContext& context, const ChallengeMaker& maker) {
     const Style& style = context.style;
+    // No choice could make such a late start suitable, so the teacher should not work on a draft of it.
+    if (maker.world().now > lesson::kMaxStepDuration) return draw_maker_status(style, maker);
     ChallengeDraft draft = maker.draft();
     prose(style, style.text("teacher.challenge_about"), style.theme.muted_text, kSmall);
     if (auto title = text_field("###title", style.text("teacher.name"), draft.title)) draft.title = std::move(*title);
@@ -94,10 +96,7 @@ NewChallengeScreen::NewChallengeScreen(const Workspace& workspace, const Session
     : PageScreen(workspace), maker_(scenario_until_now(session), session.world(), workspace.languages) {}
 
 NewChallengeScreen::NewChallengeScreen(const Workspace& workspace, const file::Scenario& start, const RunDraft& stored)
-    : PageScreen(workspace),
-      maker_(start, history::Run(start.config, start.inputs).at(start.until.value_or(0)), workspace.languages),
-      saved_draft_(std::nullopt) {
-    maker_.restore(stored);
+    : PageScreen(workspace), maker_(start, stored, workspace.languages), saved_draft_(std::nullopt) {
     store_draft();
 }
 

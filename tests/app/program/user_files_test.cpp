@@ -198,6 +198,17 @@ TEST(UserFiles, the_draft_of_a_challenge_is_listed_until_it_is_discarded) {
     EXPECT_FALSE(ui->exists("continue_draft0"));
 }
 
+TEST(UserFiles, a_moment_that_is_too_late_for_a_challenge_begins_no_draft) {
+    for (const bool is_late : {false, true}) {
+        Interface ui;
+        ui.pause_at(lesson::kMaxStepDuration + (is_late ? 1 : 0));
+        ui.choose({"place_teach", "teacher.challenge"});
+        const auto status = screen_as<app::NewChallengeScreen>(ui).maker().status();
+        EXPECT_EQ(status == app::ChallengeMaker::Status::Unsuitable, is_late);
+        EXPECT_NE(ui.exists("title"), is_late);
+    }
+}
+
 // Returns the run of the lesson, which changes once more after the dialog has closed.
 file::Scenario leave_draft_of_lesson(const TempFolder& folder) {
     Interface ui(window_of_user(folder));
