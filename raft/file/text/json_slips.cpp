@@ -271,6 +271,18 @@ class SlipFinder {
                           (token_.is_one_of("}]") ? indentation_hint() : ""));
     }
 
+    std::optional<JsonSlip> wrong_number() const {
+        constexpr std::string_view kDigits = "0123456789";
+        if (token_.text.find_first_not_of(kDigits) != std::string_view::npos || next().is_one_of(":"))
+            return std::nullopt;
+        if (wanted_ == Wanted::Value && token_.text.starts_with('0'))
+            return unexpected("a number without leading zeros");
+        const bool follows_digit = gap().empty() && previous_.is_one_of(",") &&
+                                   kDigits.find(text_[previous_.begin - 1]) != std::string_view::npos;
+        if (wanted_ != Wanted::Key || !follows_digit) return std::nullopt;
+        return JsonSlip{previous_.begin, "the number has a comma, expected a number such as 1000 or 0.5"};
+    }
+
     JsonSlip wrong_word() const {
         if (token_.end() == text_.size())
             return {token_.end(), "unexpected end of input, expected the rest of " + token_.for_message()};
@@ -278,6 +290,7 @@ class SlipFinder {
             return here("the text begins with the quotation mark " + std::string(token_.text.substr(0, first.bytes)) +
                         ", expected the straight double one, \", at both ends");
         }
+        if (auto slip = wrong_number()) return *slip;
         if (wanted_ == Wanted::Key) return unexpected("a key between quotation marks");
         return unexpected("a text between quotation marks, a number such as 0.5, true, false or null");
     }

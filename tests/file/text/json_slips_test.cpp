@@ -47,6 +47,13 @@ TEST(JsonSlips, a_word_or_an_escape_that_json_lacks_is_named) {
     expect_slip(R"({"a": tr)", "unexpected end of input");
 }
 
+TEST(JsonSlips, a_number_that_json_lacks_is_named) {
+    expect_slip(R"({"a": 1,000})", "column 8: the number has a comma");
+    expect_slip(R"({"a": 0,5, "b": 1})", "column 8: the number has a comma");
+    expect_slip(R"({"a": 07})", "unexpected '07', expected a number without leading zeros");
+    expect_slip(R"({"1": 1,2: 2})", "expected a key between quotation marks");
+}
+
 TEST(JsonSlips, a_missing_bracket_is_traced_to_its_partner) {
     expect_slip("{\"a\": [1,\n2}", "']' to close the '[' in line 1");
     expect_slip("{\"a\": [1,\n\"b\": 2}", "']' to close the '[' in line 1");
