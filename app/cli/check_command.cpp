@@ -40,8 +40,8 @@ raftarium::Properties required_properties(std::string_view list) {
     return ids;
 }
 
-// Returns the line with which the result begins for a person. A run that differs from its recording fails, but it was
-// judged in full.
+// Returns the sentence that precedes the details on a terminal. A run that differs from its recording fails the check,
+// but not for lack of data.
 std::string plain_verdict(const raftarium::Verdict& verdict, const raftarium::CheckedRun& run,
                           const std::string& name) {
     if (verdict.outcome == raftarium::Verdict::Outcome::Violated) return "A violation was found in " + name + '.';

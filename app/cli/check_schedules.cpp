@@ -28,7 +28,7 @@ file::Scenario scenario_of(std::uint64_t seed, const check::ShrinkResult& shrunk
             .until = shrunk.schedule.until};
 }
 
-// Returns the line with which the result begins for a person. A script gets none.
+// Returns the verdict as a line, or nothing if the output is piped: scripts rely on the first line of the details.
 std::string on_terminal(std::string_view verdict) {
     return os::is_terminal(os::Stream::Output) ? std::string(verdict) + '\n' : "";
 }

@@ -209,7 +209,7 @@ class WorksheetColumns {
         };
         const auto is_dated = [](std::string_view cell) { return !means_never(cell) && is_worksheet_time(cell); };
         for (std::size_t column = status_.value_or(1) + 1; column + 1 < end; ++column) {
-            // A scale has a line for each of its grades. It takes the place of the maximum.
+            // An assignment that is graded on a scale has no maximum, but a cell that lists the grades, one per line.
             if (has_lines(column + 1) || has_lines(column + 2)) break;
             if (has_maximum(column + 1) && !has_emails(column) && !all_cells(column, is_dated)) return column;
         }

@@ -19,7 +19,9 @@ void remove_solution(Json& step, const lesson::Task& task) {
     step = std::move(kept);
     if (!step.contains("task")) return;
 
-    // ChallengePlayer::has_more_hints() and may_show_solution() decide this. Questions show neither text in homework.
+    // The copy keeps a hint or an explanation only if students can see it during the homework. That is never so for a
+    // question. For a challenge, these conditions must agree with ChallengePlayer::has_more_hints() and
+    // may_show_solution().
     const auto* challenge = std::get_if<lesson::Challenge>(&task.what);
     const bool shows_hint = challenge != nullptr && challenge->code.empty();
     const bool shows_explanation = shows_hint && challenge->suspects.empty();

@@ -51,7 +51,7 @@ class Program {
     // Lets real time pass without a frame, while the run is paused. Returns whether the picture has changed.
     bool idle(double seconds);
 
-    // Stores at once what the user has typed in the last moment. Call when no more frames may follow.
+    // Performs the writes that are delayed while the user types. Call it when there may be no further frame.
     void flush_storage();
 
     // Call before the program exits. Returns the problem if saving fails.
