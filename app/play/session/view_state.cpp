@@ -337,6 +337,11 @@ void forget_stale_message_targets(ViewState& view_state, const Session& session)
     }
 }
 
+bool is_current_event(std::uint64_t number, const Session& session) {
+    const history::History& history = session.history();
+    return number >= 1 && number <= history.event_count() && history.event(number).record.at == session.now();
+}
+
 struct QuestionEntry {
     raft::NodeId node;
     raft::Index* index; // points into the question
@@ -400,10 +405,8 @@ void sync_with_session(ViewState& view_state, const Session& session) {
     if (view_state.now != session.now()) follow_playhead(view_state, session.now());
     const bool changed = view_state.inputs_identity != session.identity() || view_state.version != session.version() ||
                          view_state.now != session.now();
-    if (changed) {
-        view_state.seconds_unchanged = 0;
-        view_state.explained_event = 0;
-    }
+    if (changed) view_state.seconds_unchanged = 0;
+    if (changed || !is_current_event(view_state.explained_event, session)) view_state.explained_event = 0;
     view_state.inputs_identity = session.identity();
     view_state.version = session.version();
     view_state.now = session.now();

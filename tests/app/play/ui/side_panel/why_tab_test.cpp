@@ -110,9 +110,13 @@ TEST(Why, explains_the_cause_that_was_followed_even_if_the_event_list_folds_it) 
         EXPECT_EQ(ui.session().now(), cause->at);
         EXPECT_EQ(why_data_of(ui).event.value().sentence.title, cause->title);
     }
+    const std::uint64_t followed = why_data_of(ui).event.value().sentence.number;
     ui.pause_at(700 * kMs);
     ui.run_frames(2);
     EXPECT_LE(why_data_of(ui).event.value().sentence.at, 700 * kMs);
+    ui.apply(app::ExplainEvent{followed});
+    ui.run_frames(2);
+    EXPECT_LE(why_data_of(ui).event.value().sentence.at, 700 * kMs) << "an event of another moment is ignored";
 }
 
 TEST(Why, is_offered_in_the_context_menu) {
