@@ -62,7 +62,7 @@ void draw_maker_status(const Style& style, const ChallengeMaker& maker) {
 
 void challenge_form(const PageContext& context, const ChallengeMaker& maker) {
     const Style& style = context.style;
-    // No choice could make such a late start suitable, so the teacher should not work on a draft of it.
+    // A challenge cannot begin this late in a run, whatever the form says. So only the refusal is shown.
     if (maker.world().now > lesson::kMaxStepDuration) return draw_maker_status(style, maker);
     ChallengeDraft draft = maker.draft();
     prose(style, style.text("teacher.challenge_about"), style.theme.muted_text, kSmall);

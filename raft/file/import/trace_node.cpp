@@ -422,11 +422,12 @@ void TraceNode::read_log(const Fields& line, TraceCluster& cluster) {
     if (!cluster.reports_applied) apply_up_to(std::min(node_.commit_index, node_.log.last_index()), list, cluster);
 }
 
-// Call it before the line's log and commit index are read.
+// Records whether the line suggests a trace of changes or of whole logs. It compares the line with the node's previous
+// log, so call it before that log is updated.
 void TraceNode::note_use_of_first(const Fields& line, raft::Index first, TraceCluster& cluster) {
     const raft::Index previous = std::exchange(previous_first_, first);
     const raft::Index commit = line["commit"].present() ? read_index(line["commit"]) : node_.commit_index;
-    // A snapshot covers only committed entries.
+    // A snapshot covers only committed entries, so a list that omits an uncommitted one is not the whole log.
     if (first > previous && first > commit + 1) cluster.lists_changes = true;
     // A leader never changes an entry, so a list of changes would not repeat one.
     if (node_.role == raft::Role::Leader && first == previous && first <= node_.log.last_index())

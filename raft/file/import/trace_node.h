@@ -23,7 +23,7 @@ struct TraceCluster {
     raft::NodeSet nodes_with_log; // the nodes for which the trace has reported where the log ends
     sim::ReportedDetails details{};
     // Loggers use the key "first" either to list only the changes of a log, or to list all of it after the snapshot.
-    // These say which of the two the lines so far have shown.
+    // Each flag is set once some line is evidence for that use.
     bool lists_changes = false;
     bool lists_whole_logs = false;
 };

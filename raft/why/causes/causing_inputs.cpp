@@ -206,7 +206,7 @@ void add_lasting_faults(const Past& past, const InputSearch& search, sim::Time m
         // Repairing the fault at that time may be too late, so also test omitting it entirely.
         const sim::Time at = inputs[group.first].at;
         const bool is_recent = search.at - at <= kMaxReplayTime;
-        // The repair is tested last, because a restarted node applies its whole log again.
+        // The repair is tested last because it can be slow: a restarted node applies its whole log again.
         if ((!is_recent || replayer.happens_with(replayer.remaining(), at)) &&
             replayer.happens_with_extra(inputs.to_vector(), before, new_repairs)) {
             harmless_repairs = std::move(new_repairs);
