@@ -76,7 +76,13 @@ void Monitor::report_in_trace(const Context& context, Violation violation) {
     using detail::Evidence;
     if (violation.property == Property::TermsOnlyGrow && context.world.servers[violation.node].up_since == context.at)
         violation.circumstance = Circumstance::AfterRestart;
-    const Evidence evidence = detail::weigh(violation, context.world, std::bind_front(&Monitor::is_quorum, this));
+    Evidence evidence = detail::weigh(violation, context.world, std::bind_front(&Monitor::is_quorum, this));
+    violation.may_be_snapshot = evidence != Evidence::Overturned && detail::may_be_snapshot(violation, context.world);
+    if (violation.may_be_snapshot) {
+        // One snapshot may replace many entries, which must not use up the limit of reports.
+        if (is_suspected(violation.property)) return;
+        evidence = Evidence::Open;
+    }
     if (evidence == Evidence::Open && !is_suspected(violation.property)) suspicions_.push_back(violation);
     if (evidence != Evidence::Overturned) ++counts_[static_cast<std::size_t>(violation.property)];
     if (evidence == Evidence::Conclusive) violations_.push_back(violation);

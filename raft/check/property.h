@@ -108,6 +108,7 @@ struct Violation {
     std::uint8_t votes = 0;       // ElectedByMajority, in an imported trace: the number of votes
     Disorder disorder = Disorder::CommitDecreased; // NodeInOrder
     Circumstance circumstance = Circumstance::None;
+    bool may_be_snapshot = false; // in a suspicion: a snapshot that the trace omits may have replaced the entry
 
     friend bool operator==(const Violation&, const Violation&) = default;
 };

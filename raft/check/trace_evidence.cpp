@@ -241,6 +241,25 @@ RAFTARIUM_ABI_END
 namespace check::detail {
 RAFTARIUM_ABI_BEGIN
 
+bool may_be_snapshot(const Violation& violation, const sim::World& world) {
+    const auto may_be_replaced = [&](NodeId node, const raft::Entry& entry) {
+        const std::vector<sim::UnlistedCommit>& commits = world.config.imported->unlisted_commits.at(node);
+        const auto commit = std::ranges::lower_bound(commits, violation.index, {}, &sim::UnlistedCommit::last);
+        // A leader's snapshot cannot differ from an entry that the same leader has sent.
+        return commit != commits.end() && commit->first <= violation.index && commit->at <= world.now &&
+               entry.term < commit->term;
+    };
+    if (violation.found.term == violation.expected.term || violation.circumstance != Circumstance::None) return false;
+    switch (violation.property) {
+        case Property::LogMatching:
+            return may_be_replaced(violation.node, violation.found) ||
+                   may_be_replaced(violation.other, violation.expected);
+        case Property::LeaderCompleteness:
+        case Property::StateMachineSafety: return may_be_replaced(violation.node, violation.found);
+        default: return false;
+    }
+}
+
 Evidence weigh(const Violation& violation, const sim::World& world,
                const std::function<bool(raft::NodeSet)>& is_quorum) {
     if (is_excluded(violation.property, *world.config.imported)) return Evidence::Overturned;

@@ -35,6 +35,9 @@ enum class Evidence : std::uint8_t {
     Overturned, // a later line explains it, or the converter does not trust the lines
 };
 
+// Returns whether the violation rests on an entry that an unreported snapshot may have replaced (sim::UnlistedCommit).
+bool may_be_snapshot(const Violation& violation, const sim::World& world);
+
 // Weighs a violation that the present state of an imported trace shows. `is_quorum` is for StoredByMajority.
 Evidence weigh(const Violation& violation, const sim::World& world,
                const std::function<bool(raft::NodeSet)>& is_quorum);

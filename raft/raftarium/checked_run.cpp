@@ -194,9 +194,12 @@ std::string describe(const check::Verdict& verdict, const sim::NodeNames& names)
     }
     std::string undecided;
     for (const check::Violation& suspicion : verdict.suspicions) {
+        const char* doubt = suspicion.may_be_snapshot
+                                ? "a node may have installed a snapshot without writing \"snapshot\""
+                                : "a line may be late or missing";
         undecided += with_evidence(std::string(check::id_of(suspicion)) + " is undecided at " +
                                        file::write_milliseconds(suspicion.at) + " ms (" +
-                                       describe_node(suspicion.node, names) + "), where a line may be late or missing",
+                                       describe_node(suspicion.node, names) + "), where " + doubt,
                                    suspicion, names) +
                      "; ";
     }

@@ -91,6 +91,15 @@ struct LogReport {
     bool may_be_longer = false;    // it has installed a snapshot, and may have kept the entries after it (§7)
 };
 
+// Entries that a follower has committed in one line, and has not listed then or since. In a trace that lists only
+// changes and reports no snapshots, the follower may instead have installed a snapshot that replaced them (§7).
+struct UnlistedCommit {
+    Time at = 0;
+    raft::Term term = 0; // of the follower
+    raft::Index first = 0;
+    raft::Index last = 0;
+};
+
 // The clocks of threads or machines differ, so a line may be this much too late or too early.
 inline constexpr Time kMaxClockSkew = kSecond;
 
@@ -125,6 +134,7 @@ struct ImportedTrace {
     bool confirms_all_elections = true; // it reports the votes of a majority for every leader
     std::array<std::vector<LeaderReport>, raft::kMaxNodes> leader_reports; // by leader, sorted by time
     bool has_unread_leader = false; // a line seems to name a leader, but under an unknown key
+    std::array<std::vector<UnlistedCommit>, raft::kMaxNodes> unlisted_commits; // by node, sorted by index
 
     // Returns the input with this event number, which must exist.
     const Input& input_at(std::uint64_t number) const {

@@ -25,13 +25,24 @@ has .out "its applied index decreased"
 expect 0 run slow-disk-snapshot.json --events own.jsonl
 check_variant 0 own.jsonl '1c {"event":"cluster","nodes":["A","B","C"]}'
 
-# A snapshot replaces a stale entry. In a trace that lists only changes, the same line commits that entry.
+# A snapshot replaces a stale entry. In a trace that lists only changes, the same line may also commit that entry.
 expect 0 check snapshot-by-first.jsonl
 check_variant 1 snapshot-by-first.jsonl '/"at":420/s/,"first".*/}/'
-has .out "violated: state_machine_safety"
+has .out "state_machine_safety is undecided"
 check_variant 1 snapshot-by-first.jsonl '/"at":410/a {"at":415,"node":"n3","first":2,"log":[]}'
-has .out "violated: state_machine_safety"
+has .out "state_machine_safety is undecided"
 check_variant 1 snapshot-by-first.jsonl '/"at":500/s/"first".*/"first":1,"log":[{"term":1,"op":"stale"}]}/'
+has .out "violated: state_machine_safety"
+
+# The etcd library wrote this trace, through a logger that omits snapshots. Node 1 installs one in line 26.
+expect 1 check unreported-snapshot.jsonl
+has .out 'state_machine_safety is undecided'
+has .out 'may have installed a snapshot without writing "snapshot"'
+check_variant 0 unreported-snapshot.jsonl '26s/}$/,"snapshot":4,"log":null}/'
+# It has committed stale entries if it lists their indexes again, or if the logger does report snapshots.
+check_variant 1 unreported-snapshot.jsonl '28s/}$/,"first":4,"log":[{"term":1,"op":"old"}]}/'
+has .out "violated: state_machine_safety"
+check_variant 1 unreported-snapshot.jsonl '25s/}$/,"snapshot":4}/'
 has .out "violated: state_machine_safety"
 
 # An old etcd takes the sender of a response for the leader.

@@ -187,6 +187,7 @@ std::vector<sim::ImportedStep::ReportedEvent> TraceNode::apply_line(const Fields
         apply_event(line, reported.event, nodes, cluster);
         before = node_;
     }
+    cluster.reports_snapshots |= line["snapshot"].present() || kind == InstallsSnapshot;
     const raft::Index old_snapshot_index = snapshot_index_;
     if (const Field snapshot = line["snapshot"]; snapshot.present()) {
         if (!has_listed_log_) revert_snapshot(read_index(snapshot), snapshot, cluster); // only a crash loses one
@@ -427,6 +428,7 @@ void TraceNode::read_log(const Fields& line, TraceCluster& cluster) {
 void TraceNode::note_use_of_first(const Fields& line, raft::Index first, TraceCluster& cluster) {
     const raft::Index previous = std::exchange(previous_first_, first);
     const raft::Index commit = line["commit"].present() ? read_index(line["commit"]) : node_.commit_index;
+    cluster.omits_entries |= first > 1;
     // A snapshot covers only committed entries, so a list that omits an uncommitted one is not the whole log.
     if (first > previous && first > commit + 1) cluster.lists_changes = true;
     // A leader never changes an entry, so a list of changes would not repeat one.
@@ -441,6 +443,17 @@ bool TraceNode::omits_stale_entry(raft::Index first, const TraceCluster& cluster
     const raft::Index omitted = first - 1;
     return omitted > node_.commit_index && omitted <= node_.log.last_index() &&
            node_.log.term_at(omitted) < node_.current_term;
+}
+
+void TraceNode::track_unlisted_commits(const Fields& line, std::optional<NodeEventKind> kind, sim::Time at) {
+    const raft::Index before = std::exchange(highest_commit_, std::max(highest_commit_, node_.commit_index));
+    if (!kind && node_.role == raft::Role::Follower && highest_commit_ > before)
+        unlisted_commits_.push_back({at, node_.current_term, before + 1, highest_commit_});
+    if (!line["log"].present() || number_in(*line["log"].value())) return;
+    // No snapshot covers an index that the node still lists.
+    const raft::Index first_listed = line["first"].present() ? read_index(line["first"]) : 1;
+    while (!unlisted_commits_.empty() && unlisted_commits_.back().last >= first_listed)
+        unlisted_commits_.pop_back();
 }
 
 void TraceNode::compact_up_to(raft::Index index, const Field& field, TraceCluster& cluster) {

@@ -26,6 +26,8 @@ struct TraceCluster {
     // Each flag is set once some line is evidence for that use.
     bool lists_changes = false;
     bool lists_whole_logs = false;
+    bool omits_entries = false;     // some list begins after index 1, for either reason
+    bool reports_snapshots = false; // with the key "snapshot" or with an event
 };
 
 // The entries most recently delivered to a node. They are used if the trace reports only how many the node appended.
@@ -77,6 +79,10 @@ class TraceNode {
     bool is_commit_assumed() const { return is_commit_assumed_; }
     bool is_applied_assumed() const { return is_applied_assumed_; }
 
+    // Updates unlisted_commits() after apply_line().
+    void track_unlisted_commits(const Fields& line, std::optional<raft::NodeEventKind> kind, sim::Time at);
+    const std::vector<sim::UnlistedCommit>& unlisted_commits() const { return unlisted_commits_; }
+
   private:
     void mark_reported(sim::Detail detail, TraceCluster& cluster) const {
         cluster.details.at(static_cast<std::size_t>(detail)).insert(node_.id);
@@ -112,6 +118,8 @@ class TraceNode {
     raft::Term stored_term_ = 0;                  // the last term that is known to be on its disk
     raft::NodeId stored_vote_ = raft::kNobody;    // in that term
     raft::Index previous_first_ = 1;              // in its last line with that key and a list of entries
+    raft::Index highest_commit_ = 0;              // a restart does not lower it
+    std::vector<sim::UnlistedCommit> unlisted_commits_;
     bool is_commit_assumed_ = false;
     bool is_applied_assumed_ = false;
     bool has_listed_log_ = true; // since its last restart

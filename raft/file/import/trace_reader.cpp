@@ -321,6 +321,7 @@ void TraceReader::read_node_event(const std::string& kind, const Fields& line) {
             node.receive(delivery->second);
     }
     std::vector<sim::ImportedStep::ReportedEvent> node_events = node.apply_line(line, event_kind, nodes_, cluster_);
+    node.track_unlisted_commits(line, event_kind, now_);
     if (!event_kind && node.node().role != raft::Role::Leader && has_leader_as_state(line))
         trace_.has_unread_leader = true;
     if (was_commit_assumed && node.node().commit_index < before.commit_index)
@@ -506,6 +507,10 @@ std::shared_ptr<const sim::ImportedTrace> TraceReader::finish(std::string text) 
     if (cluster_.reports_applied) cluster_.details.at(static_cast<std::size_t>(sim::Detail::Applied)) = all;
     if (values_are_known()) cluster_.details.at(static_cast<std::size_t>(sim::Detail::Value)) = all;
     trace_.details = cluster_.details;
+    if (cluster_.omits_entries && !cluster_.reports_snapshots) {
+        for (const TraceNode& node : nodes_)
+            trace_.unlisted_commits.at(node.node().id) = node.unlisted_commits();
+    }
     raft::NodeSet nodes_reporting_votes;
     for (const TraceNode& node : nodes_) {
         if (node.reports_votes()) nodes_reporting_votes.insert(node.node().id);
