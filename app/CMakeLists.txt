@@ -43,7 +43,7 @@ raftarium_library(app_model SOURCES ${model}
   LINKS app_os render_scene raft_practice raft_lab raft_raftarium minizip nlohmann_json::nlohmann_json ${RAFTARIUM_FMT_TARGET}
   FAST framework/text/languages.cpp # every start reads all texts
     # These read all events of a moment, and a resumed node may have 100,000.
-    play/panel_data/event_stories.cpp play/text/event_list_text.cpp play/text/stop_caption.cpp)
+    play/panel_data/event_stories.cpp play/text/action_caption.cpp play/text/event_list_text.cpp play/text/stop_caption.cpp)
 raftarium_library(app_ui SOURCES ${ui} LINKS app_model render_paint)
 raftarium_keep_small(app_model app_ui)
 target_compile_definitions(app_model PUBLIC RAFTARIUM_VERSION="${PROJECT_VERSION}")

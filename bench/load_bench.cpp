@@ -1,4 +1,4 @@
-// Measures the longest frame in runs under client load, each at two lengths. No frame should take more than 100 ms.
+// Measures the longest frame in runs under client load, at several lengths. No frame should take more than 100 ms.
 
 #include <benchmark/benchmark.h>
 
@@ -99,8 +99,8 @@ void load_resume_without_window(benchmark::State& state) {
 }
 
 BENCHMARK(load_why)->Arg(270)->Arg(2700)->Iterations(1)->Unit(benchmark::kMillisecond);
-BENCHMARK(load_why_not)->Arg(270)->Arg(1080)->Iterations(1)->Unit(benchmark::kMillisecond);
-BENCHMARK(load_resume)->Arg(270)->Arg(1080)->Iterations(1)->Unit(benchmark::kMillisecond);
+BENCHMARK(load_why_not)->Arg(270)->Arg(1080)->Arg(5400)->Iterations(1)->Unit(benchmark::kMillisecond);
+BENCHMARK(load_resume)->Arg(270)->Arg(1080)->Arg(5400)->Iterations(1)->Unit(benchmark::kMillisecond);
 BENCHMARK(load_resume_without_window)->Arg(270)->Arg(1080)->Unit(benchmark::kMillisecond);
 
 } // namespace

@@ -72,17 +72,19 @@ void History::discard_pages(const sim::InputSequence& inputs) {
 }
 
 std::uint64_t History::keyframe_spacing() const {
-    // Each keyframe copies the messages that paused nodes have not read, so evenly spaced ones would take quadratic
-    // memory.
-    std::uint64_t unread = 0;
-    for (const sim::Server& server : keyframes_.back()->start.world().servers)
-        unread += server.backlog.size();
-    const std::uint64_t spacing = std::max(kKeyframeSpacing, unread);
-    const std::uint64_t events_before = keyframes_.back()->start.world().events;
+    // Each keyframe copies the messages that are in flight or in a backlog's unshared part, so evenly spaced ones would
+    // take quadratic memory.
+    const sim::World& start = keyframes_.back()->start.world();
+    std::uint64_t copied = shares_backlogs_ ? start.network.in_flight_count() / 2 : 0;
+    for (const sim::Server& server : start.servers)
+        copied += server.backlog.size();
+    const std::uint64_t spacing = std::max(kKeyframeSpacing, copied);
+    const std::uint64_t events_before = start.events;
     return replay_inputs_ ? std::max(spacing, events_before / kSparseKeyframes) : spacing;
 }
 
 void History::add_keyframe() {
+    if (shares_backlogs_) newest_.share_long_backlogs();
     Page page(event_count() + 1);
     if (!keyframes_.empty()) {
         Page& before = keyframes_.back()->page;
@@ -99,6 +101,7 @@ History History::fork(sim::Time t, const sim::InputSequence& inputs) const {
         std::ranges::upper_bound(keyframes_, t, {}, [](const auto& frame) { return frame->start.now(); });
     const auto last = std::prev(after);
     History other(**last, {keyframes_.begin(), last});
+    other.shares_backlogs_ = shares_backlogs_;
     if (replay_inputs_) other.discard_pages(inputs);
     while (!other.extend(inputs.until(t), t, ~std::uint64_t{0})) {
     }
@@ -114,12 +117,22 @@ bool History::extend(const sim::InputSequence& inputs, sim::Time until, std::uin
     const std::size_t violations_before = violations().size();
     bool reached = false;
     while (!reached && event_count() - before < max_events && violations().size() == violations_before) {
+        const sim::Time resume = newest_.next_long_resume(inputs, until);
+        if (resume == known_until() + 1 && newest_.next_time(inputs) == resume) {
+            if (!continue_long_resume(inputs, max_events)) break;
+            reached = known_until() == until;
+            continue;
+        }
         Writer writer{*this};
         const std::size_t written = keyframes_.back()->page.size();
         const std::uint64_t spacing = keyframe_spacing();
         const std::uint64_t space = written < spacing ? spacing - written : 1;
-        const sim::Time to = single_step ? std::clamp(newest_.next_time(inputs), known_until(), until) : until;
-        reached = newest_.play_some(inputs, to, space, writer) && to == until;
+        const sim::Time to =
+            std::clamp(std::min(single_step ? newest_.next_time(inputs) : until, resume - 1), known_until(), until);
+        newest_.play_some(inputs, to, shares_backlogs_ ? std::min(space, kKeyframeSpacing) : space, writer);
+        // A resume that was not foreseen is played at once. That is one at the very start, or one of a future leader.
+        if (newest_.is_catching_up()) newest_.play(inputs, known_until(), writer);
+        reached = known_until() == until;
         const Keyframe& keyframe = *keyframes_.back();
         if (keyframe.page.size() >= spacing && known_until() > keyframe.start.now()) add_keyframe();
     }
@@ -127,7 +140,28 @@ bool History::extend(const sim::InputSequence& inputs, sim::Time until, std::uin
     return reached;
 }
 
+// Returns whether the moment is complete, and has become known. It then lies between two keyframes, so that no other
+// time is replayed through it.
+bool History::continue_long_resume(const sim::InputSequence& inputs, std::uint64_t max_events) {
+    if (!next_moment_)
+        next_moment_ = std::make_unique<NextMoment>(NextMoment{newest_, derived_, Page(event_count() + 1)});
+    NextMoment& moment = *next_moment_;
+    const auto write = [&](const sim::World& world, const sim::TraceEvent& event) {
+        moment.page.write(world, event);
+        moment.derived.add(world, event, moment.page);
+    };
+    if (!moment.cursor.play_some(inputs, known_until() + 1, max_events, write)) return false;
+    if (keyframes_.back()->page.size() > 0) add_keyframe();
+    keyframes_.back()->page = std::move(moment.page);
+    newest_ = std::move(moment.cursor);
+    derived_ = std::move(moment.derived);
+    next_moment_.reset();
+    add_keyframe();
+    return true;
+}
+
 void History::apply_input(const sim::TimedInput& input) {
+    assert(!next_moment_);
     const std::uint64_t before = event_count();
     Writer writer{*this};
     newest_.apply_next(input, writer);

@@ -206,6 +206,7 @@ class History {
     struct Writer;
     std::uint64_t keyframe_spacing() const;
     void add_keyframe();
+    bool continue_long_resume(const sim::InputSequence& inputs, std::uint64_t max_events);
     void finish_recording(std::uint64_t events_before);
     const Page& page_with(std::uint64_t number) const;
     const Page& page_at(std::size_t keyframe) const;
@@ -218,6 +219,16 @@ class History {
     std::uint64_t recorded_ = 0; // events that this history recorded itself rather than inherited
     // The inputs with which discarded pages are replayed; nullopt: all pages are kept.
     std::optional<std::vector<sim::TimedInput>> replay_inputs_;
+    bool shares_backlogs_ = false; // see Run::share_long_backlogs
+
+    // The moment after known_until(), while a resumed node catches up over several calls of extend(). It is kept apart,
+    // so that no reader sees a part of a moment.
+    struct NextMoment {
+        sim::Cursor cursor;
+        DerivedData derived;
+        Page page;
+    };
+    std::unique_ptr<NextMoment> next_moment_;
 };
 
 RAFTARIUM_ABI_END

@@ -64,6 +64,7 @@ class JourneyTracker final : public sim::StepObserver {
               last_keyframe_where(history_, [id](const sim::World& world) { return world.network.next_id() <= id; })) {}
 
     std::optional<MessageJourney> follow() && {
+        skip_long_resume();
         play_while(history_.event_count(), [&](const sim::World&) { return !is_sent(); });
         if (!is_sent()) return std::nullopt;
         wait_while([&](const sim::World& world) { return world.network.find(id_) != nullptr; });
@@ -118,9 +119,22 @@ class JourneyTracker final : public sim::StepObserver {
     bool is_sent() const { return journey_.in_flight.id == id_; }
 
     bool waits_at_receiver(const sim::World& world) const {
-        return message().to != raft::kClientSide &&
-               std::ranges::any_of(world.servers[message().to].backlog,
-                                   [&](const sim::Server::BacklogEntry& entry) { return entry.in_flight.id == id_; });
+        if (message().to == raft::kClientSide) return false;
+        // A backlog is always emptied completely, so it has the message if it has one that arrived no later.
+        const sim::Server& server = world.servers[message().to];
+        const auto& oldest = server.older_backlog.empty() ? server.backlog : *server.older_backlog.front().entries;
+        return !oldest.empty() && oldest.front().cause <= delivery_;
+    }
+
+    // If a resumed node has sent the message as part of a burst, skips that moment, which is slow to replay.
+    void skip_long_resume() {
+        const sim::Time resume = cursor_.next_long_resume(inputs_, history_.known_until());
+        if (resume == sim::kNever) return;
+        const sim::Cursor& after = history_.keyframe_at_or_before(resume).start;
+        const sim::InFlight* in_flight = after.world().network.find(id_);
+        if (in_flight == nullptr || in_flight->sent != resume) return;
+        journey_.in_flight = *in_flight;
+        cursor_ = after;
     }
 
     // Plays while `goes_on` is true of the world, but at most until event number `event + kMaxEventsAhead`.

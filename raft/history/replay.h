@@ -2,13 +2,15 @@
 // meant for computing the data that a panel shows; drawing code must not include this file.
 #pragma once
 
+#include <optional>
+
 #include "raft/history/run.h"
 
 namespace history {
 RAFTARIUM_ABI_BEGIN
 
 inline sim::Cursor replay(const Run& run, BranchTime position) {
-    sim::Cursor cursor = run.history(position.branch).keyframe_at_or_before(position.at).start;
+    sim::Cursor cursor = run.nearest_cursor(position);
     cursor.play(run.inputs(position.branch), position.at);
     return cursor;
 }
@@ -17,6 +19,21 @@ inline sim::Cursor replay(const Run& run, BranchTime position) {
 inline sim::Cursor replay_before(const Run& run, BranchTime position) {
     return position.at == 0 ? sim::Cursor(run.config()) : replay(run, {position.branch, position.at - 1});
 }
+
+// The world of replay(), for reading only. If the run has stored that world, this refers to it, because a world with a
+// burst is slow to copy. So it is valid until the run's next non-const call.
+class WorldAt {
+  public:
+    WorldAt(const Run& run, BranchTime position) : stored_(run.nearest_cursor(position)) {
+        if (!stored_.has_completed(run.inputs(position.branch), position.at)) replayed_ = replay(run, position);
+    }
+
+    const sim::World& operator*() const { return replayed_ ? replayed_->world() : stored_.world(); }
+
+  private:
+    const sim::Cursor& stored_;
+    std::optional<sim::Cursor> replayed_;
+};
 
 RAFTARIUM_ABI_END
 } // namespace history

@@ -55,6 +55,7 @@ Run Run::with_inputs(BranchId branch, std::vector<sim::TimedInput> new_inputs) c
     if (common_count < new_inputs.size()) diverges_at = std::min(diverges_at, new_inputs[common_count].at);
     Run other(config_);
     other.max_events_ = max_events_;
+    other.shares_backlogs_ = shares_backlogs_;
     other.branches_.clear(); // drops the empty branch that the constructor made
     const BranchId root_id = other.add({.inputs = std::move(new_inputs)});
     Branch& root = *other.branches_[root_id];
@@ -205,14 +206,34 @@ sim::Time Run::common_until(BranchId a, BranchId b) const {
     return common;
 }
 
-BranchId Run::record(BranchTime position, const sim::Input& input, bool same_action) {
-    at(position); // plays the branch up to the position
+bool Run::is_end_of_branch(BranchTime position) const {
     const auto forks_later = [&](const std::unique_ptr<Branch>& other) {
         return other->parent == position.branch && other->forked_at >= position.at;
     };
-    const bool extends_branch = position.at == known_until(position.branch) && inputs_after(position) == 0 &&
-                                std::ranges::none_of(branches_, forks_later);
-    const BranchId id = extends_branch ? position.branch : fork(position);
+    return position.at == known_until(position.branch) && inputs_after(position) == 0 &&
+           std::ranges::none_of(branches_, forks_later);
+}
+
+bool Run::is_resuming_after(BranchTime position) const {
+    const Branch& branch = *branches_[position.branch];
+    const auto inherits_resume = [&](const std::unique_ptr<Branch>& other) {
+        return other->parent == position.branch && other->forked_at > position.at;
+    };
+    return branch.history && branch.history->next_moment_ && branch.history->known_until() == position.at &&
+           !branch.inputs.empty() && branch.inputs.back().at == position.at + 1 &&
+           std::ranges::none_of(branches_, inherits_resume);
+}
+
+BranchId Run::plan(BranchTime position, const std::vector<sim::Input>& group) {
+    const BranchId id = is_end_of_branch(position) || is_resuming_after(position) ? position.branch : fork(position);
+    for (const sim::Input& input : group)
+        branches_[id]->inputs.push_back({position.at + 1, input, &input != &group.front()});
+    return id;
+}
+
+BranchId Run::record(BranchTime position, const sim::Input& input, bool same_action) {
+    at(position); // plays the branch up to the position
+    const BranchId id = is_end_of_branch(position) ? position.branch : fork(position);
     History& history = ensure_history(id);
     branches_[id]->inputs.push_back({position.at, input, same_action});
     history.apply_input(branches_[id]->inputs.back());
@@ -270,6 +291,7 @@ std::uint64_t Run::remaining_capacity() const {
 bool Run::play_towards(BranchTime position, std::uint64_t max_events) {
     History& history = ensure_history(position.branch);
     if (position.at <= history.known_until()) return true;
+    history.shares_backlogs_ = shares_backlogs_;
     if (max_events_ == kUnlimited) history.discard_pages(inputs(position.branch));
     max_events = std::min(max_events, remaining_capacity());
     return max_events > 0 && history.extend(inputs(position.branch), position.at, max_events);
@@ -282,12 +304,20 @@ const sim::World& Run::at(BranchTime position) {
     }
     const History& branch_history = history(position.branch);
     if (position.at >= branch_history.known_until()) return branch_history.newest_world();
-    const sim::Cursor& keyframe = branch_history.keyframe_at_or_before(position.at).start;
-    const bool can_reuse_view = view_ && view_->branch == position.branch && view_->cursor.now() <= position.at &&
-                                view_->cursor.now() >= keyframe.now();
-    if (!can_reuse_view) view_.emplace(View{position.branch, keyframe});
+    const sim::Cursor& nearest = nearest_cursor(position);
+    if (nearest.has_completed(inputs(position.branch), position.at)) return nearest.world();
+    if (!view_ || &nearest != &view_->cursor) view_.emplace(View{position.branch, nearest});
     view_->cursor.play(inputs(position.branch), position.at);
     return view_->cursor.world();
+}
+
+const sim::Cursor& Run::nearest_cursor(BranchTime position) const {
+    const History& branch_history = history(position.branch);
+    if (position.at >= branch_history.known_until()) return branch_history.newest();
+    const sim::Cursor& keyframe = branch_history.keyframe_at_or_before(position.at).start;
+    const bool is_view_nearer = view_ && view_->branch == position.branch && view_->cursor.now() <= position.at &&
+                                view_->cursor.now() >= keyframe.now();
+    return is_view_nearer ? view_->cursor : keyframe;
 }
 
 std::optional<Divergence> find_divergence(const Run& run, BranchId first, BranchId second, sim::Time until) {

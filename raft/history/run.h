@@ -91,6 +91,13 @@ class Run {
     // previous input must then have been recorded at the same position.
     BranchId record(BranchTime position, const sim::Input& input, bool same_action = false);
 
+    // Adds a group of inputs one microsecond after a position, without playing them. It starts a new branch like
+    // record(), except that the group may follow a resume that is still being played. Returns the branch.
+    BranchId plan(BranchTime position, const std::vector<sim::Input>& group);
+
+    // Returns whether a long resume follows the position at once, is partly played, and has no later inputs after it.
+    bool is_resuming_after(BranchTime position) const;
+
     // The number of the branch's inputs after a position.
     std::size_t inputs_after(BranchTime position) const;
 
@@ -109,6 +116,14 @@ class Run {
     const sim::World& at(BranchTime position);
     const sim::World& at(sim::Time t) { return at(BranchTime{0, t}); } // on branch 0
 
+    // Returns the latest stored cursor from which a known position can be replayed. It is valid like the result of
+    // at().
+    const sim::Cursor& nearest_cursor(BranchTime position) const;
+
+    // Prepares the run for a window, in which no call may take long: its worlds share long backlogs
+    // (sim::share_long_backlogs), and play_towards() spreads a resume over several calls.
+    void share_long_backlogs() { shares_backlogs_ = true; }
+
     // A run keeps every event of all its branches. At this number it is full and cannot be played further. An event
     // takes about 110 bytes, so this is a gigabyte, or 200 MB with 32-bit addresses (in a browser). Five nodes with
     // three requests a second produce about 2.8 million events in an hour.
@@ -121,6 +136,8 @@ class Run {
 
   private:
     BranchId add(Branch branch);
+    // Returns whether nothing is known, planned or forked after the position.
+    bool is_end_of_branch(BranchTime position) const;
     void set_deleted(const std::vector<BranchId>& branches, bool deleted);
     // The number of a branch's inputs up to and including a position.
     std::size_t inputs_until(BranchTime position) const;
@@ -139,6 +156,7 @@ class Run {
     };
     std::optional<View> view_;
     std::uint64_t max_events_ = kMaxEvents;
+    bool shares_backlogs_ = false;
 };
 
 // The first event that only one of the branches has. An input without effect is not an event.

@@ -38,7 +38,8 @@ class StopForecast {
 
 // Returns when the messages of the next timer that expires have all arrived or been lost. In a quiet cluster, that is
 // the end of the next round of heartbeats. If no timer expires within an election timeout, returns the time of the
-// first event after that, or of the last event if none follows.
+// first event after that, or of the last event if none follows. A long resume and a burst (sim/world.h) each count as a
+// round.
 sim::Time end_of_next_round(const Run& run, BranchTime position);
 
 RAFTARIUM_ABI_END

@@ -267,9 +267,12 @@ struct Apply {
         world.servers[input.node].paused = true;
         emit_input(variant);
     }
-    void operator()(const Resume& input, const Input& variant) const {
+    void unpause(const Resume& input) const {
         world.servers[input.node].paused = false;
-        emit_input(variant);
+        emit_input(input);
+    }
+    void operator()(const Resume& input, const Input&) const {
+        unpause(input);
         simulator.catch_up(input.node);
     }
     void operator()(const FireTimer& input, const Input& variant) const {
@@ -424,6 +427,12 @@ void apply(World& world, const Input& input, Listener listener, bool same_action
     Simulator simulator(world, listener);
     const Apply apply_input{world, simulator, std::visit(AffectedNode{}, *resolved), same_action};
     std::visit([&](const auto& alternative) { apply_input(alternative, *resolved); }, *resolved);
+}
+
+void begin_resume(World& world, NodeId node, Listener listener, bool same_action) {
+    assert(world.servers[node].paused);
+    Simulator simulator(world, listener);
+    Apply{world, simulator, node, same_action}.unpause(Resume{node});
 }
 
 RAFTARIUM_ABI_END

@@ -160,9 +160,10 @@ class Digest {
     void add(const Server::BacklogEntry& backlog) { add_fields<3>(backlog); }
     // The clock speed and the lease are hashed only if they differ from their defaults.
     void add(const Server& server) {
-        const auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, recent, clock, lease, backlog, silent] = server;
+        const auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, recent, clock, lease, backlog, silent, older] = server;
         if (silent) add(silent);
-        add_all(a, b, c, d, e, f, g, h, i, j, k, l, m, recent, backlog);
+        add_all(a, b, c, d, e, f, g, h, i, j, k, l, m, recent, server.unread_count());
+        server.for_each_unread([this](const Server::BacklogEntry& unread) { add(unread); });
         if (clock != 100) add(clock);
         if (lease != Lease{}) add_fields<4>(lease);
     }

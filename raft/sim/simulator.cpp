@@ -143,6 +143,7 @@ UnsavedState Simulator::stop(NodeId node) {
     server.up = false;
     server.paused = false;
     server.backlog.clear();
+    server.older_backlog.clear();
     unsaved.messages = drop_writes(node); // the held messages are dropped too
     server.timer = raft::Timer::Election;
     server.timer_due = kNever;
@@ -159,21 +160,40 @@ void Simulator::set_loss_cause(NodeId node) {
 
 // Runs everything that the process missed, in the order in which it was due.
 void Simulator::catch_up(NodeId node) {
+    while (!catch_up_some(node)) {
+    }
+}
+
+bool Simulator::catch_up_some(NodeId node) {
     Server& server = world_.servers[node];
-    const std::vector<Server::BacklogEntry> missed = std::exchange(server.backlog, {});
-    auto next = missed.begin();
-    while (true) {
-        const Time message_time = next == missed.end() ? kNever : next->arrived;
-        const Time write_time = unhandled_write_time(node);
-        const Time earliest = std::min({message_time, write_time, server.timer_due});
-        if (earliest > world_.now) return;
-        if (earliest == write_time) {
-            handle_finished_write(node);
-        } else if (earliest == message_time) {
-            const Server::BacklogEntry& late = *next++;
+    const auto handle = [&](const std::vector<Server::BacklogEntry>& missed) {
+        for (const Server::BacklogEntry& late : missed) {
+            // At equal times a write precedes a message, and the timer follows it.
+            handle_overdue(node, late.arrived, late.arrived - 1);
             step(node, make_received(node, late.in_flight.message), late.cause);
-        } else {
+        }
+    };
+    if (!server.older_backlog.empty()) {
+        const Server::BacklogBlock block = std::move(server.older_backlog.front());
+        server.older_backlog.erase(server.older_backlog.begin());
+        handle(*block.entries);
+        return false;
+    }
+    handle(std::exchange(server.backlog, {}));
+    handle_overdue(node, world_.now, world_.now);
+    return true;
+}
+
+// Handles the finished writes and the timer of a resumed node, as far as they were due by these times.
+void Simulator::handle_overdue(NodeId node, Time writes_until, Time timer_until) {
+    while (true) {
+        const Time timer_due = world_.servers[node].timer_due;
+        if (unhandled_write_time(node) <= std::min(writes_until, timer_due)) {
+            handle_finished_write(node);
+        } else if (timer_due <= timer_until) {
             fire_timer(node);
+        } else {
+            return;
         }
     }
 }

@@ -45,6 +45,9 @@ std::uint32_t heartbeats_in_timeout(const World& world, NodeId node);
 // Returns how long a client waits for a reply before it retries.
 Time reply_timeout(const Timing& timing);
 
+// Applies a Resume of this paused node, but leaves it to the caller to let the node catch up.
+void begin_resume(World& world, NodeId node, Listener listener, bool same_action);
+
 class Simulator {
   public:
     Simulator(World& world, Listener listener)
@@ -67,6 +70,7 @@ class Simulator {
     UnsavedState stop(NodeId node);   // returns the state that was lost
     void set_loss_cause(NodeId node); // attributes losses at the stopped node to the latest input
     void catch_up(NodeId node);       // runs what became due during a pause
+    bool catch_up_some(NodeId node);  // runs a part of that, and returns whether it was the last
     void fire_timer(NodeId node);
     void fire_timer_manually(NodeId node);
     void take_snapshot(NodeId node);
@@ -138,6 +142,7 @@ class Simulator {
     void hold_messages(NodeId node); // the messages of the current step
     bool sends_while_writing(NodeId node) const;
     Time unhandled_write_time(NodeId node) const; // when the write finished; kNever if there is none
+    void handle_overdue(NodeId node, Time writes_until, Time timer_until);
     void handle_finished_write(NodeId node);
     std::uint32_t drop_writes(NodeId node); // returns the number of messages that were held for them
     void arm(Server& server, raft::Timer timer);

@@ -5,6 +5,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <vector>
 
@@ -81,6 +82,24 @@ struct Server {
 
     // Only in an imported trace: it is not known why the server is absent. `up` is false, and `node` is its last state.
     bool silent = false;
+
+    // Consecutive messages of a backlog, which all copies of the world share.
+    struct BacklogBlock {
+        static constexpr std::size_t kSize = 256;
+        std::shared_ptr<const std::vector<BacklogEntry>> entries;
+        friend bool operator==(const BacklogBlock& a, const BacklogBlock& b) { return *a.entries == *b.entries; }
+    };
+    // The unread messages that precede those in `backlog`. It stays empty unless share_long_backlogs() is called.
+    std::vector<BacklogBlock> older_backlog = {};
+
+    // These two cover both parts of the backlog. The oldest message is visited first.
+    std::size_t unread_count() const { return older_backlog.size() * BacklogBlock::kSize + backlog.size(); }
+    template <class Visit>
+    void for_each_unread(const Visit& visit) const {
+        for (const BacklogBlock& block : older_backlog)
+            std::ranges::for_each(*block.entries, visit);
+        std::ranges::for_each(backlog, visit);
+    }
 
     friend bool operator==(const Server&, const Server&) = default;
 };
@@ -180,6 +199,23 @@ raft::ClientId free_client(const World& world);
 // Returns a hash of the whole world, for pinned tests. Display-only data (recent.h) derives from the rest of the run
 // and is excluded.
 std::uint64_t digest(const World& world);
+
+// --- Long pauses ---
+
+// A backlog of this many messages is long. So many messages in flight, such as the replies to them, are a burst.
+inline constexpr std::size_t kManyMessages = 4096;
+
+// Moves most of each long backlog to Server::older_backlog, so that the world is cheap to copy. The world then plays
+// the same and has the same digest(), but is not equal to one whose backlog is divided elsewhere. Returns whether any
+// backlog is long.
+bool share_long_backlogs(World& world);
+
+// Returns the node that the input would resume, if that node has an older_backlog.
+std::optional<NodeId> node_of_long_resume(const World& world, const Input& input);
+
+inline bool has_burst(const World& world) {
+    return world.network.in_flight_count() >= kManyMessages;
+}
 
 // --- Slow disks ---
 

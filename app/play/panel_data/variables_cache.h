@@ -16,7 +16,7 @@ class VariablesCache {
     // The time must not be after the session's.
     const std::vector<render::NodeVariables>& at(const Session& session, sim::Time time) {
         return cached_.get({session.identity(), session.version(), time}, [&] {
-            return render::variables_of(history::replay(session.run(), {session.position().branch, time}).world());
+            return render::variables_of(*history::WorldAt(session.run(), {session.position().branch, time}));
         });
     }
 

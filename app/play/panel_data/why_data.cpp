@@ -24,6 +24,8 @@ constexpr std::uint64_t kWhyEventsPerFrame = 20'000;
 // An answer is found by simulating ahead. Until the full answer is ready, and during playback, a quick one is shown
 // that simulates only this many events.
 constexpr std::uint64_t kQuickAnswerEvents = 5'000;
+// It copies the world, so there is none while more messages than this are in flight, as just after a long pause.
+constexpr std::size_t kQuickAnswerMessages = 20'000;
 
 // While time runs, causes are followed back only this far, so that no frame takes long.
 constexpr sim::Time kCauseHorizon = 2 * sim::kSecond;
@@ -119,9 +121,14 @@ ExplainedEvent explain_event(const Session& session, const Sentence& sentence, c
                         [&](const history::RecordedEvent& cause, std::uint64_t effect) { path.add(cause, effect); });
     explained.path = std::move(path.points);
     if (session.playing()) return explained;
-    if (const auto change = why::change_by(run, event)) explained.changes = node_change_lines(*change, catalog);
+    // Finding the change replays the whole moment, which takes too long after a long pause.
+    const bool can_replay = session.history().events(sentence.at, sentence.at).size() <= why::kMaxSearchedEvents;
+    if (const auto change = can_replay ? why::change_by(run, event) : std::nullopt)
+        explained.changes = node_change_lines(*change, catalog);
     remove_unknown(session.world(), sentence.node, sentence.at, explained.changes);
-    const sim::Time known = std::min(session.history().known_until(), event.position.at + kEffectHorizon);
+    sim::Time known = std::min(session.history().known_until(), event.position.at + kEffectHorizon);
+    if (const std::uint64_t limit = event.number + why::kMaxSearchedEvents; limit <= session.history().event_count())
+        known = std::clamp(session.history().event(limit).record.at - 1, sentence.at, known);
     explained.effects = effect_sentences(session.history(), event, known, kMaxEffects, catalog);
     return explained;
 }
@@ -153,6 +160,9 @@ AnswerText answer_of(const Session& session, const why::Claim& claim, const std:
     const sim::World& world = session.world();
     if (why::is_true(claim, world)) return true_claim_text(claim, world, catalog);
     const sim::InputSequence inputs = session.run().inputs(session.position().branch);
+    const bool is_slow =
+        world.network.in_flight_count() > kQuickAnswerMessages && sim::Capabilities(world).can_simulate();
+    if (!full_answer && is_slow) return {.title = question_text(claim, world, catalog)};
     why::Answer answer =
         full_answer ? *full_answer : why::answer_to(session.run(), session.position(), claim, kQuickAnswerEvents);
     if (session.playing()) remove_momentary(answer.statements);
@@ -263,16 +273,26 @@ void WhatIfTrials::set_question(const Session& session, std::optional<Question> 
     answer_.reset();
     what_if_.reset();
     results_.clear();
-    const bool open = question_ && !why::is_true(question_->claim, session.world());
-    if (open) inquiry_.emplace(session.run(), session.position(), question_->claim);
+    frames_until_start_.reset();
+    if (question_ && !why::is_true(question_->claim, session.world()))
+        frames_until_start_ = sim::has_burst(session.world()) ? 1 : 0;
 }
 
 void WhatIfTrials::advance(const Session& session, const render::Catalog& catalog) {
+    // A world with a burst is slow to copy, so each stage that does so gets a frame of its own.
+    const bool has_burst = sim::has_burst(session.world());
+    if (frames_until_start_) {
+        if ((*frames_until_start_)-- > 0) return;
+        frames_until_start_.reset();
+        inquiry_.emplace(session.run(), session.position(), question_->claim);
+        if (has_burst) return;
+    }
     if (inquiry_) {
         answer_ = inquiry_->advance(session.run(), kWhyEventsPerFrame);
         if (!answer_) return;
         inquiry_.reset();
         what_if_.emplace(session.run(), session.position(), question_->claim, *answer_);
+        if (has_burst) return;
     }
     if (!what_if_) return;
     const bool is_finished = what_if_->advance(session.run(), kWhyEventsPerFrame);

@@ -69,10 +69,11 @@ class WhatIfTrials {
     // The answer, once the run has been played on far enough.
     const std::optional<why::Answer>& answer() const { return answer_; }
     // Returns whether there is anything left to play.
-    bool active() const { return inquiry_ || what_if_; }
+    bool active() const { return frames_until_start_ || inquiry_ || what_if_; }
 
   private:
     std::optional<Question> question_;
+    std::optional<int> frames_until_start_; // of the inquiry; nullopt: none is waiting
     std::optional<why::Inquiry> inquiry_;
     std::optional<why::Answer> answer_;
     std::optional<why::WhatIf> what_if_;

@@ -103,7 +103,7 @@ EventSearch::Status EventSearch::advance_with(AnyWatch& watch, std::uint64_t eve
         const sim::Time next = cursor_.next_time(inputs);
         quiescent_ = next == sim::kNever;
         if (next > latest_) return Status::NotFound;
-        cursor_.play(inputs, next, sim::Listener(watch));
+        if (!cursor_.play_some(inputs, next, events, sim::Listener(watch))) break;
         at_ = std::max(from_, next);
         if (next <= from_) continue;
         if (const std::optional<sim::Time> time = watch.match_time(cursor_.world(), from_)) {

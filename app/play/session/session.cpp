@@ -8,21 +8,12 @@
 #include "raft/file/text/numbers.h"
 #include "raft/history/replay.h"
 #include "raft/sim/capabilities.h"
-#include "raft/sim/input_group.h"
 
 namespace app {
 namespace {
 
 // The approximate number of events simulated per frame. A time further ahead is reached over several frames.
 constexpr std::uint64_t kEventsPerFrame = 40'000;
-
-// A saved run holds at most this many fingerprints of its world, which show where a replay begins to differ.
-constexpr std::size_t kMaxCheckpoints = 16;
-
-// In manual mode nothing takes time. The clock advances by this much with each action, so that actions are ordered and
-// the user can go back to each one.
-constexpr sim::Time kManualStep = 10 * sim::kMillisecond;
-static_assert(kManualStep >= render::kDepartureTime + render::kApproachTime);
 
 // A step backward returns to the origin of the last step forward. Returns whether these origins stay valid after the
 // action.
@@ -34,6 +25,7 @@ bool keeps_step_origins(const SessionAction& action, sim::TimeMode time_mode) {
 
 history::Run run_of_scenario(const file::Scenario& scenario) {
     history::Run run(scenario.config, scenario.inputs);
+    run.share_long_backlogs();
     for (const file::ScenarioBranch& branch : scenario.branches) {
         if (branch.parent) {
             run.fork({*branch.parent, branch.at}, branch.inputs, branch.name);
@@ -42,12 +34,6 @@ history::Run run_of_scenario(const file::Scenario& scenario) {
         }
     }
     return run;
-}
-
-std::size_t count_actions(const sim::InputSequence& inputs, std::size_t first) {
-    std::size_t actions = 0;
-    sim::for_each_input_group(inputs, first, [&](std::size_t, std::size_t) { ++actions; });
-    return actions;
 }
 
 } // namespace
@@ -104,6 +90,19 @@ sim::Time Session::playback_limit() const {
 
 bool Session::waits_for_user() const {
     return !has_input_after(step_ ? step_->span().max : now_) && ends_in_manual_mode();
+}
+
+// A world with a burst is slow to copy, so it is played on instead if only a few events have happened.
+void Session::update_world() {
+    const sim::World& current = current_world();
+    const std::pair source(identity(), run_.inputs(branch_).count_until(current.now));
+    const bool can_play_on = source == std::exchange(world_source_, source) && world_.now <= current.now;
+    if (can_play_on && sim::has_burst(current) &&
+        current.events - world_.events < current.network.in_flight_count() / 4) {
+        sim::advance(world_, current.now);
+    } else {
+        world_ = current;
+    }
 }
 
 void Session::go_to(sim::Time at) {
@@ -174,7 +173,9 @@ std::optional<Notice> Session::apply(const SessionAction& action) {
         if (!is_playback(action)) pause_at_.reset();
     }
     std::optional<Notice> notice = std::visit([&](const auto& alternative) { return handle(alternative); }, action);
-    world_ = current_world();
+    // Pausing, for example, must not leave a node halfway through its backlog.
+    if (settled() && !playing_ && !step_ && run_.is_resuming_after(position())) seek_target_ = now_ + 1;
+    update_world();
     return notice;
 }
 
@@ -219,76 +220,6 @@ Session::Result Session::handle(Slower) {
 // apply() has already cancelled any seek or search.
 Session::Result Session::handle(CancelSeek) {
     return {};
-}
-
-// Records those inputs of the action that have an effect, as one group. Returns the index of the first of them among
-// the inputs of the branch, or nullopt if none has an effect.
-std::optional<std::size_t> Session::record_inputs(const ApplyInputs& action) {
-    std::optional<std::size_t> first;
-    for (const sim::Input& input : action.inputs) {
-        if (!sim::has_effect(current_world(), input)) continue;
-        const bool continues_group = first.has_value();
-        if (!continues_group) advance_before_input();
-        switch_branch(run_.record(position(), input, continues_group));
-        if (!continues_group) first = run_.inputs(branch_).size() - 1;
-        if (const auto* set_mode = std::get_if<sim::SetTimeMode>(&input))
-            playing_ = set_mode->time_mode == sim::TimeMode::Timed;
-    }
-    return first;
-}
-
-Session::Result Session::handle(const ApplyInputs& action) {
-    if (!sim::Capabilities(run_.config()).accepts_inputs()) return Notice{.key = "keys.why_told", .values = {}};
-    const auto impossible = [&](const sim::Input& input) { return !sim::valid(world_, input); };
-    if (std::ranges::any_of(action.inputs, impossible)) {
-        return Notice{.is_error = true, .key = "error.impossible_input", .values = {}};
-    }
-    const history::BranchTime before = position();
-    const sim::InputSequence inputs = run_.inputs(branch_);
-    const std::size_t later_actions = count_actions(inputs, inputs.count_until(before.at));
-    const bool in_past = before.at < run_.known_until(branch_);
-    const sim::MessageId first_new_message = world_.network.next_id();
-    const std::optional<std::size_t> first = record_inputs(action);
-    if (!first) return {};
-
-    undo_.add({.before = before, .after = branch_, .input = *first, .dropped_actions = later_actions, .at = now_});
-    ++version_;
-    if (!playing_ && now_ >= before.at + kManualStep) {
-        // The manual clock has advanced, which is played like a step.
-        step_origins_.push_back(before.at);
-        play_step_from(before.at);
-    } else if (!playing_) {
-        // No time has passed, so only what the action has caused is animated.
-        pause_ = {.at = now_, .settled_until = now_ - 1, .first_new_message = first_new_message};
-    }
-    if (later_actions == 0) return {};
-    // If nothing later was simulated yet, only scripted inputs are abandoned and the past does not change.
-    return Notice{.key = in_past ? "app.future_cut" : "app.plan_left",
-                  .values = {{"count", std::to_string(later_actions)}},
-                  .offer = Notice::Offer::ReplacedBranch};
-}
-
-Session::Result Session::handle(AddServer) {
-    if (!sim::Capabilities(run_.config()).accepts_inputs()) return Notice{.key = "keys.why_told", .values = {}};
-    if (world_.node_count() == raft::kMaxNodes) return {};
-    run_.add_server(sim::leader_even_if_paused(world_).value_or(0));
-    checkpoints_.clear(); // they are fingerprints of the smaller cluster
-    ++version_;
-    return {};
-}
-
-// In manual mode, each action takes a step of time. At a bookmark it takes 1 µs, so that the bookmark keeps the state
-// that the user has marked. Anything that is known or scripted after this time stays on the old branch.
-void Session::advance_before_input() {
-    const bool is_manual = current_world().config.time_mode == sim::TimeMode::Manual;
-    const bool is_at_bookmark =
-        std::ranges::binary_search(bookmarks_, now_, {}, &sim::Bookmark::at) && now_ < sim::kLatest;
-    if (!is_manual && !is_at_bookmark) return;
-    const sim::Time step = is_manual ? kManualStep : 1;
-    const bool has_later_history = run_.inputs_after(position()) > 0 || run_.known_until(branch_) > now_ + step;
-    if (has_later_history) switch_branch(run_.fork(position()));
-    now_ += step;
-    simulate_until(now_);
 }
 
 // Switching branches can be undone like any other action.
@@ -389,24 +320,6 @@ sim::Time Session::last_time_on(history::BranchId branch) const {
     return found != last_time_on_.end() ? found->second : run_.branch(branch).forked_at;
 }
 
-void Session::make_undoable(std::size_t first) {
-    std::vector<UndoHistory::Step> steps;
-    const sim::InputSequence inputs = run_.inputs(branch_);
-    sim::TimeMode time_mode = inputs.first(first).time_mode_after(run_.config().time_mode);
-    sim::for_each_input_group(inputs, first, [&](std::size_t i, std::size_t size) {
-        const sim::Time at = inputs[i].at;
-        // An action in manual mode has advanced the clock, and undoing it takes that time back.
-        const sim::Time previous_input_at = i == 0 ? 0 : inputs[i - 1].at;
-        const bool advanced_clock = time_mode == sim::TimeMode::Manual && previous_input_at <= at - kManualStep;
-        const sim::Time before = advanced_clock ? at - kManualStep : at;
-        steps.push_back({.before = {branch_, before}, .after = branch_, .input = i, .at = at});
-        for (std::size_t j = i; j < i + size; ++j) {
-            if (const auto* set = std::get_if<sim::SetTimeMode>(&inputs[j].input)) time_mode = set->time_mode;
-        }
-    });
-    undo_.reset(std::move(steps));
-}
-
 void Session::tick(double seconds, double speed, sim::Time limit) {
     pause_.seconds += seconds;
     if (step_) {
@@ -423,7 +336,8 @@ void Session::tick(double seconds, double speed, sim::Time limit) {
         advance_time(seconds, speed, limit);
     }
     if (!playing_ && !step_) begin_pause();
-    world_ = current_world();
+    if (settled()) checkpoint_cache_.prepare_one(run_, branch_);
+    update_world();
 }
 
 void Session::advance_time(double seconds, double speed, sim::Time limit) {
@@ -477,7 +391,7 @@ void Session::show_as_saved(sim::Time now) {
     playing_ = false;
     rewind_to_ = now;
     go_to(std::max(end(), now));
-    world_ = current_world();
+    update_world();
 }
 
 void Session::play_part(sim::Range part) {
@@ -490,6 +404,7 @@ BookmarkedRun Session::replace_run(std::string name, BookmarkedRun next, sim::Ti
     name_ = std::move(name);
     BookmarkedRun before{std::exchange(run_, std::move(next.run)),
                          std::exchange(bookmarks_, std::move(next.bookmarks))};
+    run_.share_long_backlogs();
     recorded_until_.reset();
     checkpoints_.clear();
     show({0, at});
@@ -510,7 +425,7 @@ void Session::show(history::BranchTime position) {
     playing_ = false;
     run_.at(position); // simulates all the way now, where a seek could take several frames
     go_to(position.at);
-    world_ = current_world();
+    update_world();
 }
 
 // Deleted branches are omitted and the others renumbered.
@@ -527,18 +442,7 @@ file::Scenario Session::scenario() const {
     }
     scenario.current_branch = number_in_file[branch_];
     scenario.bookmarks = bookmarks_;
-    const history::History& known = history();
-    const sim::InputSequence inputs = run_.inputs(branch_);
-    if (fingerprints_.identity != known.identity()) fingerprints_ = {known.identity(), {}};
-    const std::size_t step = known.keyframe_count() / kMaxCheckpoints + 1;
-    for (std::size_t i = step; i < known.keyframe_count(); i += step) {
-        const sim::Cursor& cursor = known.keyframe(i).start;
-        // Skip a keyframe if more inputs follow at the same time.
-        if (cursor.inputs_applied() != inputs.count_until(cursor.now())) continue;
-        const auto [cached, is_new] = fingerprints_.by_keyframe.try_emplace(i);
-        if (is_new) cached->second = file::fingerprint(cursor.world());
-        scenario.checkpoints.push_back({cursor.now(), cached->second});
-    }
+    scenario.checkpoints = checkpoint_cache_.checkpoints_of(run_, branch_);
     return scenario;
 }
 

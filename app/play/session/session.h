@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "app/framework/action.h"
+#include "app/play/session/checkpoint_cache.h"
 #include "app/play/session/event_search.h"
 #include "app/play/session/playback_speed.h"
 #include "app/play/session/step_playback.h"
@@ -177,7 +178,11 @@ class Session {
     Result handle(Redo);
 
     const sim::World& current_world() { return run_.at(position()); }
+    void update_world();
     std::optional<std::size_t> record_inputs(const ApplyInputs& action);
+    bool must_plan(const ApplyInputs& action) const;
+    std::optional<std::size_t> plan_inputs(const ApplyInputs& action);
+    void follow_time_mode(const sim::Input& input);
     void advance_before_input();
     void switch_branch(history::BranchId branch);
     void show_after_undo(std::optional<history::BranchTime> target);
@@ -200,6 +205,7 @@ class Session {
     history::BranchId branch_ = 0;
     sim::Time now_ = 0;
     sim::World world_;
+    std::pair<history::Identity, std::size_t> world_source_; // its branch, and the number of inputs applied to it
 
     bool playing_ = true;
     double speed_ = kDefaultSpeed;
@@ -236,12 +242,7 @@ class Session {
     };
     mutable CheckedAnswers checked_answers_;
 
-    // A cache for scenario(), which may be called for each typed character. A fingerprint reads all logs.
-    struct Fingerprints {
-        history::Identity identity;
-        std::map<std::size_t, std::uint64_t> by_keyframe;
-    };
-    mutable Fingerprints fingerprints_;
+    mutable CheckpointCache checkpoint_cache_; // for scenario(), which may be called for each typed character
     std::optional<Notice> pending_notice_;
 
     UndoHistory undo_;

@@ -95,7 +95,7 @@ void Session::step_to(sim::Time at) {
         pause_ = pause; // go_to() has put the picture at rest, which is right only for a jump
         play_step_from(from);
     }
-    world_ = current_world();
+    update_world();
 }
 
 // Starts to play a step from `from` to the current time. The caller has already simulated up to the end of the step.
@@ -117,7 +117,7 @@ void Session::finish_step() {
     now_ = step_->span().max;
     step_.reset();
     pause_ = render::Pause::settled_at(now_);
-    world_ = current_world();
+    update_world();
 }
 
 void Session::begin_pause() {

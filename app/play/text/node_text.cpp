@@ -112,8 +112,8 @@ std::vector<FactLine> memory_lines(const sim::World& world, raft::NodeId id, con
     if (!node.reads.waiting.empty()) {
         lines.push_back({std::string(catalog.get("node.reads")), std::to_string(node.reads.waiting.size())});
     }
-    if (!server.backlog.empty()) {
-        lines.push_back({std::string(catalog.get("node.backlog")), std::to_string(server.backlog.size())});
+    if (server.unread_count() > 0) {
+        lines.push_back({std::string(catalog.get("node.backlog")), std::to_string(server.unread_count())});
     }
     if (const std::size_t held = sim::count_held_messages(world, node.id); held > 0) {
         lines.push_back({std::string(catalog.get("node.held")), std::to_string(held)});

@@ -434,13 +434,12 @@ class StopWriter {
 Caption caption_of_stop(const history::Run& run, history::BranchTime position, const Catalog& catalog) {
     const history::History& history = run.history(position.branch);
     const history::Stops::Contents stop = history.stops().contents_at(position.at);
-    sim::Cursor cursor = history::replay_before(run, position);
-    const sim::World before = cursor.world();
-    cursor.play(run.inputs(position.branch), position.at);
+    const sim::Cursor before = history::replay_before(run, position);
+    const history::WorldAt world(run, position);
     Caption caption;
-    if (!stop.events.empty()) caption = StopWriter(history, stop, before, cursor.world(), catalog).write();
+    if (!stop.events.empty()) caption = StopWriter(history, stop, before.world(), *world, catalog).write();
     if (stop.action == 0) return caption;
-    return caption_of_action(history, stop.action, caption, cursor.world(), catalog);
+    return caption_of_action(history, stop.action, caption, *world, catalog);
 }
 
 } // namespace app

@@ -82,10 +82,10 @@ void add_volatile_state(Json& object, const sim::Server& server) {
     }
     if (!server.paused) return;
     Json backlog_list = Json::array();
-    for (const sim::Server::BacklogEntry& entry : server.backlog) {
+    server.for_each_unread([&](const sim::Server::BacklogEntry& entry) {
         backlog_list.push_back(in_flight_json(entry.in_flight));
         backlog_list.back().emplace("arrived", time_json(entry.arrived));
-    }
+    });
     object.emplace("backlog", std::move(backlog_list));
 }
 

@@ -210,8 +210,7 @@ void add_outcome(const Played& played, const Claim& claim, std::vector<Statement
 Inquiry::Inquiry(const history::Run& run, history::BranchTime position, const Claim& claim, std::uint64_t max_events)
     : position_(position),
       claim_(claim),
-      played_(run, position,
-              {.goal = Goal::of(claim, history::replay(run, position).world()), .max_events = max_events}) {}
+      played_(run, position, {.goal = Goal::of(claim, *history::WorldAt(run, position)), .max_events = max_events}) {}
 
 std::optional<Answer> Inquiry::advance(const history::Run& run, std::uint64_t events) {
     if (!played_.advance(events)) return std::nullopt;

@@ -30,6 +30,8 @@ sim::Time start_of_attempts(const history::History& history, const sim::World& w
         if (client.state != sim::Client::State::Done) start = std::min(start, client.since);
     }
     if (world.events > kMaxPastEvents) start = std::max(start, history.event(world.events - kMaxPastEvents).record.at);
+    // One moment may exceed the limit, if a node is resumed in it.
+    if (history.events(start, start).size() > kMaxPastEvents) ++start;
     return std::max<sim::Time>(start, 0);
 }
 
@@ -44,7 +46,7 @@ bool postpones_change(const raft::Judgement& judgement) {
 // --- Playing ---
 
 Played::Played(const history::Run& run, history::BranchTime position, const Options& options) : goal_(options.goal) {
-    const sim::Time start = start_of_attempts(run.history(position.branch), history::replay(run, position).world());
+    const sim::Time start = start_of_attempts(run.history(position.branch), *history::WorldAt(run, position));
     sim::Cursor cursor = history::replay_before(run, {position.branch, start});
     for (const sim::InFlight* in_flight : cursor.world().network.in_flight()) {
         const auto request = add_request(in_flight->message, 0, in_flight->sent);
@@ -57,7 +59,7 @@ Played::Played(const history::Run& run, history::BranchTime position, const Opti
 
     const auto listen = [this](const sim::World& world, const sim::TraceEvent& event) { on_event(world, event); };
     cursor.play(run.inputs(position.branch), position.at, sim::Listener(listen).with(*this));
-    now_ = cursor.world();
+    now_ = std::move(cursor).take_world();
     for (const sim::Input& input : options.inputs)
         sim::apply(now_, input, sim::Listener(listen).with(*this));
     for (const sim::Server& server : now_.servers) // an imported trace may change a role without an event

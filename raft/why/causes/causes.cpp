@@ -158,11 +158,16 @@ Chain matching_links(const History& history, const History& other, const Chain& 
 struct CauseSearch {
     sim::Time earliest = 0;
     std::size_t max_events = 0;
-    sim::Time horizon = 0; // nothing before it is searched or replayed
+    bool is_near = false; // nothing older than kMaxSearchedEvents is searched or replayed
     int trials = kMaxTrials;
 
+    // Returns the number of the oldest event that may be searched or replayed.
+    std::uint64_t horizon(const EventAt& event) const {
+        return is_near && event.number > kMaxSearchedEvents ? event.number - kMaxSearchedEvents : 0;
+    }
+
     std::optional<ReducedRun> try_without(const history::Run& run, const EventAt& event, std::uint64_t input) {
-        if (run.history(event.position.branch).event(input).record.at < horizon) return std::nullopt;
+        if (input < horizon(event)) return std::nullopt;
         return trials-- > 0 ? run_without(run, event, {input}) : std::nullopt;
     }
 };
@@ -190,7 +195,7 @@ bool stays_listed(const history::Run& run, const EventAt& event, std::uint64_t i
 Chain needed_causes(const history::Run& run, const EventAt& event, CauseSearch& search) {
     const History& history = run.history(event.position.branch);
     Past past(run, event.position, search.earliest);
-    past.limit_searches(search.horizon);
+    past.limit_searches(search.horizon(event));
     Chain chain = chain_of(past, event.number, search.max_events);
     const EventNumbers listed = optional_inputs(history, chain);
     for (const std::uint64_t input : listed) {
@@ -226,8 +231,7 @@ Chain needed_causes(const history::Run& run, const EventAt& event, CauseSearch& 
 // time or not at all without them. They affect every step, so no single step refers to them. The oldest is tested
 // first: if it is not needed, neither is one that only undoes it.
 void add_settings(const history::Run& run, const EventAt& event, const CauseSearch& search, Chain& chain) {
-    const Past past(run, event.position,
-                    std::max({search.earliest, search.horizon, event.position.at - kSettingsWindow}));
+    const Past past(run, event.position, std::max(search.earliest, event.position.at - kSettingsWindow));
     if (!past.capabilities().can_simulate() || chain.empty() || is_user_input(past.find(event.number))) return;
     EventNumbers settings;
     for (const history::Mark& mark : past.history().outline().marks()) {
@@ -235,7 +239,8 @@ void add_settings(const history::Run& run, const EventAt& event, const CauseSear
         const sim::ActsOn target = sim::traits_of(mark.input).acts_on;
         if (target != sim::ActsOn::Timing && target != sim::ActsOn::Clock && target != sim::ActsOn::Members) continue;
         // A setting could otherwise override one that is not listed.
-        if (!past.contains(mark.number) || settings.size() == kMaxSettings) return;
+        if (!past.contains(mark.number) || mark.number < search.horizon(event) || settings.size() == kMaxSettings)
+            return;
         settings.push_back(mark.number);
     }
     EventNumbers unneeded;
@@ -269,11 +274,8 @@ void each_cause(const history::Run& run, const EventAt& event, sim::Time earlies
 }
 
 void each_near_cause(const history::Run& run, const EventAt& event, sim::Time earliest, const Visit& visit) {
-    if (event.number == 0) return;
-    CauseSearch search{.earliest = earliest, .max_events = kMaxCauses};
-    if (event.number > kMaxSearchedEvents)
-        search.horizon = run.history(event.position.branch).event(event.number - kMaxSearchedEvents).record.at;
-    visit_causes(run, event, search, visit);
+    if (event.number != 0)
+        visit_causes(run, event, {.earliest = earliest, .max_events = kMaxCauses, .is_near = true}, visit);
 }
 
 void each_effect(const history::History& history, const EventAt& event, sim::Time until, std::size_t max_events,
@@ -283,7 +285,9 @@ void each_effect(const history::History& history, const EventAt& event, sim::Tim
     const auto belongs = [&](std::uint64_t cause) { return std::ranges::binary_search(chain, cause); };
     // A resumed node immediately handles all messages that it received while paused.
     raft::NodeId resumed = raft::kNobody;
-    for (const history::RecordedEvent candidate : history.events(event.position.at, until)) {
+    const std::uint64_t end = history.first_event_at(until + 1);
+    if (event.number == 0 || event.number >= end) return;
+    for (const history::RecordedEvent candidate : history::EventRange(history, event.number, end)) {
         if (visited == max_events) return;
         const auto& [page, record] = candidate;
         const std::uint64_t number = candidate.number();
@@ -298,7 +302,7 @@ void each_effect(const history::History& history, const EventAt& event, sim::Tim
             if (resumes) resumed = record.node;
             continue;
         }
-        if (number < event.number || starts_chain(record)) continue;
+        if (starts_chain(record)) continue;
         const bool missed = resumed != raft::kNobody && record.node == resumed && record.at == event.position.at;
         if (!missed && !belongs(cause)) continue;
         chain.push_back(number);

@@ -77,11 +77,13 @@ class Past {
           first_searched_(first_),
           end_(history_.first_event_at(last.at + 1)) {}
 
-    // Makes this the earliest() time for everything that reads or replays the events one by one. find() and
+    // Makes this event the oldest for everything that reads or replays the events one by one. find() and
     // newest_input() still reach older events, because their time does not grow with the distance.
-    void limit_searches(sim::Time from) {
-        earliest_ = std::max(earliest_, from);
-        first_searched_ = history_.first_event_at(earliest_);
+    void limit_searches(std::uint64_t first) {
+        if (first <= first_searched_) return;
+        first_searched_ = first;
+        // The rest of that event's moment is not replayed, because it may be a long resume.
+        earliest_ = std::min(history_.event(first).record.at + 1, history_.event(end_ - 1).record.at);
     }
 
     const history::Run& run() const { return run_; }

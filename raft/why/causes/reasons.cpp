@@ -44,7 +44,10 @@ PastEvent just_before(const Collector& c, Matches matches) {
 
 // A resumed node immediately catches up on what it missed. Adds the resumption if the event was part of that.
 void add_resumption(Collector& c) {
-    const PastEvent resume = just_before(c, [](const PastEvent& earlier) { return earlier.is_input<sim::Resume>(); });
+    const PastEvent resume = c.past.newest_input(c.event.number, [&](const history::Mark& mark) {
+        return mark.at < c.event.at || (mark.node == c.event.node && std::holds_alternative<sim::Resume>(mark.input));
+    });
+    if (resume.at != c.event.at) return;
     const bool was_triggered_before_resumption = c.event.cause < resume.number;
     if (was_triggered_before_resumption) c.add(resume);
 }

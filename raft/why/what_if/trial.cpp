@@ -31,8 +31,9 @@ bool Trial::advance(std::uint64_t events) {
         const auto observe = [&](const sim::World&, const sim::TraceEvent& event) {
             if (event.at >= not_before_ && event.number > known_events_) goal_.observe(event);
         };
-        cursor_.play(sequence, to,
-                     to >= not_before_ ? sim::Listener(observe, raft::TraceLevel::Events) : sim::Listener());
+        const sim::Listener listener =
+            to >= not_before_ ? sim::Listener(observe, raft::TraceLevel::Events) : sim::Listener();
+        if (!cursor_.play_some(sequence, to, events, listener)) return false;
         const bool counts = goal_.is_permanent() || to >= not_before_;
         if (!counts || !goal_.reached(cursor_.world())) continue;
         at_ = to;

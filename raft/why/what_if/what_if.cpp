@@ -29,7 +29,8 @@ bool is_leadership_over(const sim::World& world, NodeId leader) {
 
 WhatIf::WhatIf(const history::Run& run, history::BranchTime position, const Claim& claim, const Answer& answer)
     : position_(position), claim_(claim), reached_by_itself_(answer.reached) {
-    const sim::World world = history::replay(run, position).world();
+    const history::WorldAt present(run, position);
+    const sim::World& world = *present;
     if (world.config.time_mode == sim::TimeMode::Manual) return; // in manual mode nothing happens by itself
     if (answer.reached && *answer.reached <= position.at + kMinImprovement) return; // nothing can be much faster
     goal_ = Goal::of(claim, world);

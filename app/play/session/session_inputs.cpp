@@ -1,0 +1,142 @@
+// The parts of Session that add the user's inputs to the run, and make them undoable.
+#include <algorithm>
+
+#include "app/play/session/session.h"
+#include "raft/sim/capabilities.h"
+#include "raft/sim/input_group.h"
+
+namespace app {
+namespace {
+
+// In manual mode nothing takes time. The clock advances by this much with each action, so that actions are ordered and
+// the user can go back to each one.
+constexpr sim::Time kManualStep = 10 * sim::kMillisecond;
+static_assert(kManualStep >= render::kDepartureTime + render::kApproachTime);
+
+std::size_t count_actions(const sim::InputSequence& inputs, std::size_t first) {
+    std::size_t actions = 0;
+    sim::for_each_input_group(inputs, first, [&](std::size_t, std::size_t) { ++actions; });
+    return actions;
+}
+
+} // namespace
+
+// Records those inputs of the action that have an effect, as one group. Returns the index of the first of them among
+// the inputs of the branch, or nullopt if none has an effect.
+std::optional<std::size_t> Session::record_inputs(const ApplyInputs& action) {
+    std::optional<std::size_t> first;
+    for (const sim::Input& input : action.inputs) {
+        if (!sim::has_effect(current_world(), input)) continue;
+        const bool continues_group = first.has_value();
+        if (!continues_group) advance_before_input();
+        switch_branch(run_.record(position(), input, continues_group));
+        if (!continues_group) first = run_.inputs(branch_).size() - 1;
+        follow_time_mode(input);
+    }
+    return first;
+}
+
+// Returns whether the action takes more than a frame, or must wait for one that does.
+bool Session::must_plan(const ApplyInputs& action) const {
+    const auto is_long = [&](const sim::Input& input) { return sim::node_of_long_resume(world_, input).has_value(); };
+    return run_.is_resuming_after(position()) ||
+           (std::ranges::any_of(action.inputs, is_long) && !run_.full() && now_ < sim::kLatest);
+}
+
+// Like record_inputs(), but puts the inputs a microsecond ahead and seeks there. All are kept, because the world to
+// which they apply is not known yet.
+std::optional<std::size_t> Session::plan_inputs(const ApplyInputs& action) {
+    if (action.inputs.empty()) return std::nullopt;
+    if (!run_.is_resuming_after(position())) advance_before_input();
+    switch_branch(run_.plan(position(), action.inputs));
+    for (const sim::Input& input : action.inputs)
+        follow_time_mode(input);
+    go_to(now_ + 1);
+    return run_.inputs(branch_).size() - action.inputs.size();
+}
+
+// Switching to manual mode pauses playback, and switching back starts it.
+void Session::follow_time_mode(const sim::Input& input) {
+    if (const auto* set_mode = std::get_if<sim::SetTimeMode>(&input))
+        playing_ = set_mode->time_mode == sim::TimeMode::Timed;
+}
+
+Session::Result Session::handle(const ApplyInputs& action) {
+    if (!sim::Capabilities(run_.config()).accepts_inputs()) return Notice{.key = "keys.why_told", .values = {}};
+    const auto impossible = [&](const sim::Input& input) { return !sim::valid(world_, input); };
+    if (std::ranges::any_of(action.inputs, impossible)) {
+        return Notice{.is_error = true, .key = "error.impossible_input", .values = {}};
+    }
+    // An action that comes while a node catches up follows that resume.
+    const history::BranchTime before{branch_, run_.is_resuming_after(position()) ? now_ + 1 : now_};
+    const sim::InputSequence inputs = run_.inputs(branch_);
+    const std::size_t later_actions = count_actions(inputs, inputs.count_until(before.at));
+    const bool in_past = before.at < run_.known_until(branch_);
+    const sim::MessageId first_new_message = world_.network.next_id();
+    const std::optional<std::size_t> first = must_plan(action) ? plan_inputs(action) : record_inputs(action);
+    if (!first) return {};
+
+    undo_.add({.before = before,
+               .after = branch_,
+               .input = *first,
+               .dropped_actions = later_actions,
+               .at = seek_target_.value_or(now_)});
+    ++version_;
+    const bool is_animated = !playing_ && !seek_target_;
+    if (is_animated && now_ >= before.at + kManualStep) {
+        // The manual clock has advanced, which is played like a step.
+        step_origins_.push_back(before.at);
+        play_step_from(before.at);
+    } else if (is_animated) {
+        // No time has passed, so only what the action has caused is animated.
+        pause_ = {.at = now_, .settled_until = now_ - 1, .first_new_message = first_new_message};
+    }
+    if (later_actions == 0) return {};
+    // If nothing later was simulated yet, only scripted inputs are abandoned and the past does not change.
+    return Notice{.key = in_past ? "app.future_cut" : "app.plan_left",
+                  .values = {{"count", std::to_string(later_actions)}},
+                  .offer = Notice::Offer::ReplacedBranch};
+}
+
+Session::Result Session::handle(AddServer) {
+    if (!sim::Capabilities(run_.config()).accepts_inputs()) return Notice{.key = "keys.why_told", .values = {}};
+    if (world_.node_count() == raft::kMaxNodes) return {};
+    run_.add_server(sim::leader_even_if_paused(world_).value_or(0));
+    checkpoints_.clear(); // they are fingerprints of the smaller cluster
+    ++version_;
+    return {};
+}
+
+// In manual mode, each action takes a step of time. At a bookmark it takes 1 µs, so that the bookmark keeps the state
+// that the user has marked. Anything that is known or scripted after this time stays on the old branch.
+void Session::advance_before_input() {
+    const bool is_manual = current_world().config.time_mode == sim::TimeMode::Manual;
+    const bool is_at_bookmark =
+        std::ranges::binary_search(bookmarks_, now_, {}, &sim::Bookmark::at) && now_ < sim::kLatest;
+    if (!is_manual && !is_at_bookmark) return;
+    const sim::Time step = is_manual ? kManualStep : 1;
+    const bool has_later_history = run_.inputs_after(position()) > 0 || run_.known_until(branch_) > now_ + step;
+    if (has_later_history) switch_branch(run_.fork(position()));
+    now_ += step;
+    simulate_until(now_);
+}
+
+void Session::make_undoable(std::size_t first) {
+    std::vector<UndoHistory::Step> steps;
+    const sim::InputSequence inputs = run_.inputs(branch_);
+    sim::TimeMode time_mode = inputs.first(first).time_mode_after(run_.config().time_mode);
+    sim::for_each_input_group(inputs, first, [&](std::size_t i, std::size_t size) {
+        const sim::Time at = inputs[i].at;
+        // An action in manual mode has advanced the clock, and undoing it takes that time back.
+        const sim::Time previous_input_at = i == 0 ? 0 : inputs[i - 1].at;
+        const bool advanced_clock = time_mode == sim::TimeMode::Manual && previous_input_at <= at - kManualStep;
+        const sim::Time before = advanced_clock ? at - kManualStep : at;
+        steps.push_back({.before = {branch_, before}, .after = branch_, .input = i, .at = at});
+        for (std::size_t j = i; j < i + size; ++j) {
+            if (const auto* set = std::get_if<sim::SetTimeMode>(&inputs[j].input)) time_mode = set->time_mode;
+        }
+    });
+    undo_.reset(std::move(steps));
+}
+
+} // namespace app
