@@ -135,7 +135,8 @@ class Monitor {
     const std::vector<Violation>& violations() const { return violations_; }
     // The properties for which an imported trace reports too little.
     const std::vector<Property>& unjudged() const { return unjudged_; }
-    // What would be a violation unless a line of an imported trace is late or missing: the first one of each property.
+    // What would be a violation unless a line of an imported trace is late or missing, or omits a snapshot: the first
+    // one of each property.
     const std::vector<Violation>& suspicions() const { return suspicions_; }
 
     static constexpr int kMaxViolationsPerProperty = 20;

@@ -246,8 +246,8 @@ bool may_be_snapshot(const Violation& violation, const sim::World& world) {
         const std::vector<sim::UnlistedCommit>& commits = world.config.imported->unlisted_commits.at(node);
         const auto commit = std::ranges::lower_bound(commits, violation.index, {}, &sim::UnlistedCommit::last);
         // A leader's snapshot cannot differ from an entry that the same leader has sent.
-        return commit != commits.end() && commit->first <= violation.index && commit->at <= world.now &&
-               entry.term < commit->term;
+        return commit != commits.end() && commit->first <= violation.index &&
+               commit->at <= world.now + sim::kMaxClockSkew && entry.term < commit->term;
     };
     if (violation.found.term == violation.expected.term || violation.circumstance != Circumstance::None) return false;
     switch (violation.property) {

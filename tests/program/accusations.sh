@@ -39,6 +39,8 @@ expect 1 check unreported-snapshot.jsonl
 has .out 'state_machine_safety is undecided'
 has .out 'may have installed a snapshot without writing "snapshot"'
 check_variant 0 unreported-snapshot.jsonl '26s/}$/,"snapshot":4,"log":null}/'
+check_variant 1 unreported-snapshot.jsonl '26,39{/"node":1,/d}; 40s/}$/,"first":5,"log":[{"term":2,"op":"x"}]}/'
+has .out 'log_matching is undecided'
 # It has committed stale entries if it lists their indexes again, or if the logger does report snapshots.
 check_variant 1 unreported-snapshot.jsonl '28s/}$/,"first":4,"log":[{"term":1,"op":"old"}]}/'
 has .out "violated: state_machine_safety"

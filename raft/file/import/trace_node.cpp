@@ -447,13 +447,16 @@ bool TraceNode::omits_stale_entry(raft::Index first, const TraceCluster& cluster
 
 void TraceNode::track_unlisted_commits(const Fields& line, std::optional<NodeEventKind> kind, sim::Time at) {
     const raft::Index before = std::exchange(highest_commit_, std::max(highest_commit_, node_.commit_index));
-    if (!kind && node_.role == raft::Role::Follower && highest_commit_ > before)
+    const bool may_be_snapshot = !kind || kind == Commits || kind == LearnsCommit; // other events say what happened
+    if (may_be_snapshot && node_.role == raft::Role::Follower && highest_commit_ > before)
         unlisted_commits_.push_back({at, node_.current_term, before + 1, highest_commit_});
     if (!line["log"].present() || number_in(*line["log"].value())) return;
     // No snapshot covers an index that the node still lists.
     const raft::Index first_listed = line["first"].present() ? read_index(line["first"]) : 1;
-    while (!unlisted_commits_.empty() && unlisted_commits_.back().last >= first_listed)
+    while (!unlisted_commits_.empty() && unlisted_commits_.back().first >= first_listed)
         unlisted_commits_.pop_back();
+    if (!unlisted_commits_.empty())
+        unlisted_commits_.back().last = std::min(unlisted_commits_.back().last, first_listed - 1);
 }
 
 void TraceNode::compact_up_to(raft::Index index, const Field& field, TraceCluster& cluster) {
