@@ -130,7 +130,8 @@ bool History::extend(const sim::InputSequence& inputs, sim::Time until, std::uin
         const sim::Time to =
             std::clamp(std::min(single_step ? newest_.next_time(inputs) : until, resume - 1), known_until(), until);
         newest_.play_some(inputs, to, shares_backlogs_ ? std::min(space, kKeyframeSpacing) : space, writer);
-        // A resume that was not foreseen is played at once. That is one at the very start, or one of a future leader.
+        // Two kinds of resume are not caught above, and are played at once: one at known_until() itself, and one of
+        // kTheLeader if that meant another node when this pass of the loop began.
         if (newest_.is_catching_up()) newest_.play(inputs, known_until(), writer);
         reached = known_until() == until;
         const Keyframe& keyframe = *keyframes_.back();

@@ -21,7 +21,7 @@ inline sim::Cursor replay_before(const Run& run, BranchTime position) {
 }
 
 // The world of replay(), for reading only. If the run has stored that world, this refers to it, because a world with a
-// burst is slow to copy. So it is valid until the run's next non-const call.
+// burst of messages is slow to copy. So it is valid until the run's next non-const call.
 class WorldAt {
   public:
     WorldAt(const Run& run, BranchTime position) : stored_(run.nearest_cursor(position)) {

@@ -249,7 +249,11 @@ History& Run::ensure_history(BranchId id) {
     sim::Time known = -1; // the time up to which `source` knows the shared past; -1: not at all
     const auto consider = [&](BranchId other) {
         if (!branches_[other]->history) return;
-        const sim::Time shared = std::min(common_until(id, other), branches_[other]->history->known_until());
+        const History& candidate = *branches_[other]->history;
+        sim::Time shared = std::min(common_until(id, other), candidate.known_until());
+        // A keyframe at the time of a fork may already contain inputs that only the other branch has.
+        if (other != branch.parent && shared > 0 && candidate.keyframe_at_or_before(shared).start.now() == shared)
+            --shared;
         if (shared > known) source = other;
         known = std::max(known, shared);
     };

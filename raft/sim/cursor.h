@@ -45,8 +45,8 @@ class Cursor {
         return now() == time && next_time(inputs) > time;
     }
 
-    // Calls the function of this name in world.h. Once it has found a long backlog, play_some() may also stop within a
-    // burst, and while a resumed node catches up.
+    // Makes the world cheap to copy (sim::share_long_backlogs). Once that has found a long backlog, play_some() may
+    // also stop within a burst, and while a resumed node catches up.
     void share_long_backlogs() { had_long_backlog_ |= sim::share_long_backlogs(world_); }
 
     // Returns whether play_some() has stopped before a resumed node had caught up. The events at now() are then

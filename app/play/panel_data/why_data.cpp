@@ -24,7 +24,8 @@ constexpr std::uint64_t kWhyEventsPerFrame = 20'000;
 // An answer is found by simulating ahead. Until the full answer is ready, and during playback, a quick one is shown
 // that simulates only this many events.
 constexpr std::uint64_t kQuickAnswerEvents = 5'000;
-// It copies the world, so there is none while more messages than this are in flight, as just after a long pause.
+// The quick answer copies the world, so it is omitted while more messages than this are in flight, as just after a long
+// pause.
 constexpr std::size_t kQuickAnswerMessages = 20'000;
 
 // While time runs, causes are followed back only this far, so that no frame takes long.
@@ -279,7 +280,7 @@ void WhatIfTrials::set_question(const Session& session, std::optional<Question> 
 }
 
 void WhatIfTrials::advance(const Session& session, const render::Catalog& catalog) {
-    // A world with a burst is slow to copy, so each stage that does so gets a frame of its own.
+    // A world with a burst of messages is slow to copy, so each stage that does so gets a frame of its own.
     const bool has_burst = sim::has_burst(session.world());
     if (frames_until_start_) {
         if ((*frames_until_start_)-- > 0) return;

@@ -92,7 +92,7 @@ bool Session::waits_for_user() const {
     return !has_input_after(step_ ? step_->span().max : now_) && ends_in_manual_mode();
 }
 
-// A world with a burst is slow to copy, so it is played on instead if only a few events have happened.
+// A world with a burst of messages is slow to copy, so it is played on instead if only a few events have happened.
 void Session::update_world() {
     const sim::World& current = current_world();
     const std::pair source(identity(), run_.inputs(branch_).count_until(current.now));

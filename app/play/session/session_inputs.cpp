@@ -101,6 +101,7 @@ Session::Result Session::handle(const ApplyInputs& action) {
 Session::Result Session::handle(AddServer) {
     if (!sim::Capabilities(run_.config()).accepts_inputs()) return Notice{.key = "keys.why_told", .values = {}};
     if (world_.node_count() == raft::kMaxNodes) return {};
+    if (run_.is_resuming_after(position())) run_.at({branch_, ++now_}); // only complete moments are played again
     run_.add_server(sim::leader_even_if_paused(world_).value_or(0));
     checkpoints_.clear(); // they are fingerprints of the smaller cluster
     ++version_;

@@ -30,7 +30,7 @@ sim::Time start_of_attempts(const history::History& history, const sim::World& w
         if (client.state != sim::Client::State::Done) start = std::min(start, client.since);
     }
     if (world.events > kMaxPastEvents) start = std::max(start, history.event(world.events - kMaxPastEvents).record.at);
-    // One moment may exceed the limit, if a node is resumed in it.
+    // The first moment is skipped if it alone exceeds the limit, as when a node resumes after a long pause.
     if (history.events(start, start).size() > kMaxPastEvents) ++start;
     return std::max<sim::Time>(start, 0);
 }

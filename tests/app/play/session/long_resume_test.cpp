@@ -114,6 +114,23 @@ TEST_F(LongResume, works_in_the_past_and_in_manual_mode) {
     expect_same_as_plain_replay();
 }
 
+TEST_F(LongResume, is_not_lost_if_a_server_is_added_in_the_meantime) {
+    act(sim::Resume{kSleeper});
+    session.apply(app::AddServer{});
+    settle();
+    EXPECT_FALSE(sleeper().paused);
+}
+
+TEST(LongResumeInFile, does_not_pass_the_action_before_it_to_a_sibling_branch) {
+    const file::Scenario scenario = scenario_with_long_pause();
+    history::Run run(scenario.config, scenario.inputs);
+    run.share_long_backlogs();
+    const auto resumed = run.fork({0, kWakeUp}, {{kWakeUp, sim::Kill{1}}, {kWakeUp + 1, sim::Resume{kSleeper}}});
+    const auto sibling = run.fork({0, kWakeUp});
+    EXPECT_FALSE(run.at({resumed, kWakeUp + 1}).servers[1].up);
+    EXPECT_TRUE(run.at({sibling, kWakeUp + 1}).servers[1].up);
+}
+
 TEST_F(LongResume, a_missed_message_and_its_reply_can_be_followed) {
     const sim::MessageId missed = sleeper().older_backlog.back().entries->front().in_flight.id;
     act(sim::Resume{kSleeper});
