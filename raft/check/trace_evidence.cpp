@@ -245,7 +245,7 @@ bool may_be_snapshot(const Violation& violation, const sim::World& world) {
     const auto may_be_replaced = [&](NodeId node, const raft::Entry& entry) {
         const std::vector<sim::UnlistedCommit>& commits = world.config.imported->unlisted_commits.at(node);
         const auto commit = std::ranges::lower_bound(commits, violation.index, {}, &sim::UnlistedCommit::last);
-        // A leader's snapshot cannot differ from an entry that the same leader has sent.
+        // Only an entry of an earlier term can be replaced: the leader's snapshot agrees with those of its own term.
         return commit != commits.end() && commit->first <= violation.index &&
                commit->at <= world.now + sim::kMaxClockSkew && entry.term < commit->term;
     };

@@ -120,7 +120,7 @@ class JourneyTracker final : public sim::StepObserver {
 
     bool waits_at_receiver(const sim::World& world) const {
         if (message().to == raft::kClientSide) return false;
-        // A backlog is always emptied completely, so it has the message if it has one that arrived no later.
+        // A node empties its backlog all at once. So the message still waits if the oldest unread one is not newer.
         const sim::Server& server = world.servers[message().to];
         const auto& oldest = server.older_backlog.empty() ? server.backlog : *server.older_backlog.front().entries;
         return !oldest.empty() && oldest.front().cause <= delivery_;

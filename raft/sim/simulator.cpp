@@ -168,7 +168,7 @@ bool Simulator::catch_up_some(NodeId node) {
     Server& server = world_.servers[node];
     const auto handle = [&](const std::vector<Server::BacklogEntry>& missed) {
         for (const Server::BacklogEntry& late : missed) {
-            // At equal times a write precedes a message, and the timer follows it.
+            // If all three were due at once, the order is: the finished write, the message, the timer.
             handle_overdue(node, late.arrived, late.arrived - 1);
             step(node, make_received(node, late.in_flight.message), late.cause);
         }

@@ -173,7 +173,7 @@ std::optional<Notice> Session::apply(const SessionAction& action) {
         if (!is_playback(action)) pause_at_.reset();
     }
     std::optional<Notice> notice = std::visit([&](const auto& alternative) { return handle(alternative); }, action);
-    // Pausing, for example, must not leave a node halfway through its backlog.
+    // If the action has cancelled the seek that plays a long resume, that seek must still be completed.
     if (settled() && !playing_ && !step_ && run_.is_resuming_after(position())) seek_target_ = now_ + 1;
     update_world();
     return notice;
