@@ -2,6 +2,7 @@
 #pragma once
 
 #include "render/log_table.h"
+#include "render/stage/canvas.h"
 
 namespace render {
 

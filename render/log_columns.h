@@ -5,8 +5,9 @@
 #include <span>
 #include <vector>
 
+#include "render/free_space.h"
 #include "render/log_row.h"
-#include "render/stage/canvas.h"
+#include "render/stage/emphasis.h"
 
 namespace render {
 

@@ -10,16 +10,6 @@
 namespace render {
 namespace {
 
-// If a rule is disabled, a committed entry can be overwritten. The node's commit index then covers an entry that the
-// node has neither committed nor applied.
-bool replaces_committed_entry(const sim::Server& server, raft::Index index) {
-    const sim::RecentRemoval& removal = server.recent.removal;
-    const bool was_committed =
-        removal.first <= index && index <= removal.commit_index && index - removal.first < removal.entries.size();
-    return was_committed && removal.at >= server.up_since &&
-           removal.entries.entries()[index - removal.first] != sim::log_of(server).at(index);
-}
-
 // Returns the selected or the first highlighted index or, while a whole log is highlighted, the first index at which
 // logs conflict. It is the same for all logs, so that they can be compared.
 raft::Index focused_index(const sim::World& world, const View& view) {
@@ -111,12 +101,6 @@ class CellSource {
 };
 
 } // namespace
-
-EntryBorder border_of(const sim::World& world, const sim::AuthoritativeLog& logs, const EntryTarget& entry) {
-    const bool is_known = logs.commitments().status_of(entry.node, entry.index) == sim::Commitment::Known;
-    return is_known && !replaces_committed_entry(world.servers[entry.node], entry.index) ? EntryBorder::Solid
-                                                                                         : EntryBorder::Dashed;
-}
 
 LogRow log_row_of(const sim::World& world, const View& view, raft::NodeId node) {
     const sim::Server& server = world.servers[node];

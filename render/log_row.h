@@ -88,9 +88,6 @@ struct LogRow {
 // The row refers to the world and the view, which must outlive it.
 LogRow log_row_of(const sim::World& world, const View& view, raft::NodeId node);
 
-// The border is solid only if this node knows the entry to be committed. Its log must contain the entry.
-EntryBorder border_of(const sim::World& world, const sim::AuthoritativeLog& logs, const EntryTarget& entry);
-
 // Returns the snapshot's value as "= 12", or "…" if an imported trace does not report it.
 std::string snapshot_text(const sim::World& world, const raft::Snapshot& snapshot);
 

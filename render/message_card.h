@@ -9,6 +9,7 @@
 
 #include "raft/core/message.h"
 #include "render/log_table.h"
+#include "render/stage/canvas.h"
 
 namespace render {
 

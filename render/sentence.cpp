@@ -8,7 +8,6 @@
 #include "raft/sim/logs.h"
 #include "render/draw.h"
 #include "render/format.h"
-#include "render/log_row.h"
 #include "render/symbols.h"
 
 namespace render {

@@ -63,7 +63,23 @@ Color node_fill(const Theme& theme, const NodeSymbol& node) {
     return is_hollow ? theme.background : colors_of(theme, node.role).fill;
 }
 
+// If a rule is disabled, a committed entry can be overwritten. The node's commit index then covers an entry that the
+// node has neither committed nor applied.
+bool replaces_committed_entry(const sim::Server& server, raft::Index index) {
+    const sim::RecentRemoval& removal = server.recent.removal;
+    const bool was_committed =
+        removal.first <= index && index <= removal.commit_index && index - removal.first < removal.entries.size();
+    return was_committed && removal.at >= server.up_since &&
+           removal.entries.entries()[index - removal.first] != sim::log_of(server).at(index);
+}
+
 } // namespace
+
+EntryBorder border_of(const sim::World& world, const sim::AuthoritativeLog& logs, const EntryTarget& entry) {
+    const bool is_known = logs.commitments().status_of(entry.node, entry.index) == sim::Commitment::Known;
+    return is_known && !replaces_committed_entry(world.servers[entry.node], entry.index) ? EntryBorder::Solid
+                                                                                         : EntryBorder::Dashed;
+}
 
 EntrySymbol symbol_of(const raft::Entry& entry, const sim::NodeNames& names, EntryBorder border) {
     return {.term = entry.term,

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string>
 
+#include "raft/sim/logs.h"
 #include "render/scene.h"
 #include "render/stage/role_style.h"
 
@@ -24,6 +25,9 @@ struct EntrySymbol {
     float flash = 0; // 0 to 1: the border is thicker, because the node has just learned of the commit
 };
 EntrySymbol symbol_of(const raft::Entry& entry, const sim::NodeNames& names, EntryBorder border = EntryBorder::Plain);
+
+// The border is solid only if this node knows the entry to be committed. Its log must contain the entry.
+EntryBorder border_of(const sim::World& world, const sim::AuthoritativeLog& logs, const EntryTarget& entry);
 
 // Returns the width that the entry needs in a box of this height. `text_size` is the font size of the command, and the
 // minimum for the term.

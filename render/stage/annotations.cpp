@@ -12,14 +12,8 @@ namespace render {
 
 namespace {
 
-constexpr float kOutlineOpacity = 0.85F;
 constexpr float kBadgeRadius = 0.68F; // em
 constexpr float kBadgeSpacing = 1.5F; // in em, between several badges on the same item
-
-// Returns the opacity of the soft glow. The values look equally strong in both themes.
-float glow_opacity(const Theme& theme) {
-    return theme.dark ? 0.24F : 0.16F;
-}
 
 // Returns the position of a badge: at the lower right of a rectangle, on the outline of a disc, or in the middle of a
 // link. `earlier_badges` is the number of badges that the same item already has.
@@ -39,33 +33,18 @@ void draw_halo(Scene& scene, const Theme& theme, Point center, float radius, flo
     // The halo is two rings, so that the inside keeps its colours. The sharp one is far outside, to stay apart from a
     // selection ring.
     scene.shapes.emplace_back(
-        Circle{center, radius + 0.86F * width, kNone, {faded(theme.accent, kOutlineOpacity), 0.3F * width}});
+        Circle{center, radius + 0.86F * width, kNone, {faded(theme.accent, kHaloOutlineOpacity), 0.3F * width}});
     scene.shapes.emplace_back(
-        Circle{center, radius + 0.5F * width, kNone, {faded(theme.accent, glow_opacity(theme)), width}});
+        Circle{center, radius + 0.5F * width, kNone, {faded(theme.accent, halo_glow_opacity(theme)), width}});
     scene.halos.push_back(grown(rect_around(center, 0, 0), radius + width));
 }
 
 void draw_halo(Scene& scene, const Theme& theme, Rect rect, float em) {
     scene.shapes.emplace_back(Box{.rect = rect,
                                   .rounding = 0.45F * em,
-                                  .fill = faded(theme.accent, 0.7F * glow_opacity(theme)),
-                                  .stroke = {faded(theme.accent, kOutlineOpacity), 0.12F * em}});
+                                  .fill = faded(theme.accent, 0.7F * halo_glow_opacity(theme)),
+                                  .stroke = {faded(theme.accent, kHaloOutlineOpacity), 0.12F * em}});
     scene.halos.push_back(rect);
-}
-
-void draw_link_halo(const StageCanvas& canvas, Point from, Point to) {
-    const Color accent = canvas.theme.accent;
-    canvas.scene.shapes.emplace_back(Line{from, to, {faded(accent, glow_opacity(canvas.theme)), canvas.em(1.3F)}});
-    const Point along = direction(from, to);
-    for (const float side : {-0.6F, 0.6F}) { // outside the edges of a selected link
-        const Point side_offset = Point{-along.y, along.x} * canvas.em(side);
-        canvas.space.add_line(from + side_offset, to + side_offset);
-        canvas.scene.shapes.emplace_back(
-            Line{from + side_offset, to + side_offset, {faded(accent, kOutlineOpacity), canvas.em(0.12F)}});
-    }
-    const Point low{std::min(from.x, to.x), std::min(from.y, to.y)};
-    canvas.scene.halos.push_back(
-        grown({low.x, low.y, std::abs(to.x - from.x), std::abs(to.y - from.y)}, canvas.em(0.65F)));
 }
 
 void draw_number_badge(Scene& scene, const View& view, Point center, std::size_t number, Color fill) {

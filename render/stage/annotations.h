@@ -4,16 +4,21 @@
 #include <cstddef>
 
 #include "render/scene.h"
-#include "render/stage/canvas.h"
 #include "render/view.h"
 
 namespace render {
+
+inline constexpr float kHaloOutlineOpacity = 0.85F;
+
+// Returns the opacity of the soft glow. The values look equally strong in both themes.
+inline float halo_glow_opacity(const Theme& theme) {
+    return theme.dark ? 0.24F : 0.16F;
+}
 
 // Draws a soft halo of `width` pixels around a highlighted disc. All halos are recorded in Scene::halos.
 void draw_halo(Scene& scene, const Theme& theme, Point center, float radius, float width);
 // Draws a halo around a line of text, a log or an entry. `em` is the size of the text near it.
 void draw_halo(Scene& scene, const Theme& theme, Rect rect, float em);
-void draw_link_halo(const StageCanvas& canvas, Point from, Point to);
 
 void draw_number_badge(Scene& scene, const View& view, Point center, std::size_t number, Color fill);
 

@@ -10,13 +10,6 @@ float small_text_size(const StageCanvas& canvas) {
     return canvas.em(canvas.view.presenting ? kNormalText : kSmallText);
 }
 
-void write_over_links(Scene& scene, const FreeSpace& space, const Theme& theme, Point at, std::string text,
-                      const TextFormat& style) {
-    const Rect box = text_box({at, text, crisp_size(style.size), style.weight, style.align, style.color});
-    if (space.is_crossed(box)) scene.shapes.emplace_back(Box{box, 0.2F * style.size, theme.background, {}});
-    write(scene, at, std::move(text), style);
-}
-
 void write_over_links(const StageCanvas& canvas, Point at, std::string text, const TextFormat& style) {
     write_over_links(canvas.scene, canvas.space, canvas.theme, at, std::move(text), style);
 }

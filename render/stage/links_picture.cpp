@@ -1,6 +1,7 @@
 #include "render/stage/links_picture.h"
 
 #include <algorithm>
+#include <cmath>
 #include <optional>
 
 #include "render/draw.h"
@@ -12,6 +13,21 @@ namespace render {
 namespace {
 
 constexpr float kMidpoint = 0.5F;
+
+void draw_link_halo(const StageCanvas& canvas, Point from, Point to) {
+    const Color accent = canvas.theme.accent;
+    canvas.scene.shapes.emplace_back(Line{from, to, {faded(accent, halo_glow_opacity(canvas.theme)), canvas.em(1.3F)}});
+    const Point along = direction(from, to);
+    for (const float side : {-0.6F, 0.6F}) { // outside the edges of a selected link
+        const Point side_offset = Point{-along.y, along.x} * canvas.em(side);
+        canvas.space.add_line(from + side_offset, to + side_offset);
+        canvas.scene.shapes.emplace_back(
+            Line{from + side_offset, to + side_offset, {faded(accent, kHaloOutlineOpacity), canvas.em(0.12F)}});
+    }
+    const Point low{std::min(from.x, to.x), std::min(from.y, to.y)};
+    canvas.scene.halos.push_back(
+        grown({low.x, low.y, std::abs(to.x - from.x), std::abs(to.y - from.y)}, canvas.em(0.65F)));
+}
 
 // The ends of a link at the nodes' rings. If the rings overlap, they are nearer to the centres.
 struct LinkEnds {
