@@ -13,9 +13,9 @@
 #include "raft/history/run.h"
 #include "render/paint/paint.h"
 #include "render/stage/node_layout.h"
-#include "render/stage_scene.h"
-#include "render/timeline.h"
-#include "render/timeline_scene.h"
+#include "render/stage/stage_scene.h"
+#include "render/timeline/timeline.h"
+#include "render/timeline/timeline_scene.h"
 
 namespace {
 

@@ -8,9 +8,9 @@
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
 #include "app/cli/version.h"
-#include "render/icon.h"
-#include "render/svg.h"
-#include "render/theme.h"
+#include "render/figures/icon.h"
+#include "render/scene/svg.h"
+#include "render/scene/theme.h"
 
 namespace app {
 namespace {

@@ -1,7 +1,7 @@
 // The manual's page about what each rule and mistake breaks, made from the stored counterexamples.
 #pragma once
 
-#include "render/catalog.h"
+#include "render/scene/catalog.h"
 
 namespace app {
 

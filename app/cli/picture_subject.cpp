@@ -13,9 +13,9 @@
 #include "app/play/lesson/lesson_player.h"
 #include "app/system/assets.h"
 #include "app/system/file_system.h"
-#include "render/svg.h"
-#include "render/text_layout.h"
-#include "render/theme.h"
+#include "render/scene/svg.h"
+#include "render/scene/text_layout.h"
+#include "render/scene/theme.h"
 
 namespace app {
 namespace {

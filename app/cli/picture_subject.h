@@ -17,7 +17,7 @@
 #include "raft/file/text/problem.h"
 #include "raft/history/run.h"
 #include "raft/lesson/compile.h"
-#include "render/picture.h"
+#include "render/figures/picture.h"
 
 namespace app {
 

@@ -13,7 +13,7 @@
 #include "app/system/os/system.h"
 #include "raft/core/join.h"
 #include "raft/sim/capabilities.h"
-#include "render/text_layout.h"
+#include "render/scene/text_layout.h"
 #include "third_party/fonts/font_metrics.h"
 
 namespace app {

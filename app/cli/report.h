@@ -11,7 +11,7 @@
 #include "raft/file/text/problem.h"
 #include "raft/lesson/compile.h"
 #include "raft/sim/config.h"
-#include "render/scene.h"
+#include "render/scene/scene.h"
 
 namespace app {
 

@@ -5,8 +5,8 @@
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
 #include "app/system/os/atomic_file.h"
-#include "render/theme.h"
-#include "render/view.h"
+#include "render/scene/theme.h"
+#include "render/scene/view.h"
 
 namespace app {
 namespace {

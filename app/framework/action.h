@@ -31,9 +31,9 @@
 #include "raft/sim/time.h"
 #include "raft/why/answers/claim.h"
 #include "raft/why/variation.h"
-#include "render/catalog.h"
-#include "render/scene.h"
-#include "render/view.h"
+#include "render/scene/catalog.h"
+#include "render/scene/scene.h"
+#include "render/scene/view.h"
 
 namespace app {
 

@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "raft/lesson/compile.h"
-#include "render/view.h"
+#include "render/scene/view.h"
 
 namespace app {
 

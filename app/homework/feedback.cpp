@@ -7,7 +7,7 @@
 #include "app/homework/review.h"
 #include "app/practice/quiz_text.h"
 #include "app/system/file_system.h"
-#include "render/svg.h"
+#include "render/scene/svg.h"
 
 namespace app {
 namespace {

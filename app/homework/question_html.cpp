@@ -4,7 +4,7 @@
 
 #include "app/framework/text/html_text.h"
 #include "app/practice/quiz_table.h"
-#include "render/format.h"
+#include "render/scene/format.h"
 
 namespace app {
 

@@ -3,7 +3,7 @@
 
 #include "app/framework/text/html_text.h"
 #include "raft/practice/quiz.h"
-#include "render/term_table.h"
+#include "render/logs/term_table.h"
 
 namespace app {
 

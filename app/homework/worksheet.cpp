@@ -10,8 +10,8 @@
 #include "app/practice/quiz_text.h"
 #include "raft/core/join.h"
 #include "raft/file/text/typed_text.h"
-#include "render/sentence.h"
-#include "render/svg.h"
+#include "render/scene/sentence.h"
+#include "render/scene/svg.h"
 
 namespace app {
 namespace {

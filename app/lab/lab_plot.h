@@ -3,7 +3,7 @@
 
 #include "app/framework/text/languages.h"
 #include "raft/lab/experiment.h"
-#include "render/plot.h"
+#include "render/figures/plot.h"
 
 namespace app {
 

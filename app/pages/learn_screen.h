@@ -3,7 +3,7 @@
 
 #include "app/framework/ui/screen.h"
 #include "app/play/session/session.h"
-#include "render/stage_scene.h"
+#include "render/stage/stage_scene.h"
 
 namespace app {
 

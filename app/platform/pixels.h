@@ -10,7 +10,7 @@
 
 #include "app/system/media_writer.h"
 #include "render/paint/png.h"
-#include "render/scene.h"
+#include "render/scene/scene.h"
 
 namespace app {
 

@@ -12,7 +12,7 @@
 #include "raft/file/text/json_writer.h"
 #include "raft/file/text/typed_text.h"
 #include "raft/sim/logs.h"
-#include "render/format.h"
+#include "render/scene/format.h"
 
 namespace app {
 namespace {

@@ -5,7 +5,7 @@
 #include "app/play/text/flaw_text.h"
 #include "app/practice/challenge_text.h"
 #include "raft/explore/story.h"
-#include "render/format.h"
+#include "render/scene/format.h"
 
 namespace app {
 namespace {

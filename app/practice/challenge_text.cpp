@@ -7,7 +7,7 @@
 #include "app/play/text/decision_text.h"
 #include "app/play/text/event_text.h"
 #include "app/play/text/flaw_text.h"
-#include "render/format.h"
+#include "render/scene/format.h"
 
 namespace app {
 namespace {

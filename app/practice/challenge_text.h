@@ -5,7 +5,7 @@
 
 #include "raft/history/decision.h"
 #include "raft/practice/dead_end.h"
-#include "render/catalog.h"
+#include "render/scene/catalog.h"
 
 namespace app {
 

@@ -6,7 +6,7 @@
 #include "app/framework/text/short_text.h"
 #include "app/play/text/rule_reason_text.h"
 #include "raft/core/join.h"
-#include "render/format.h"
+#include "render/scene/format.h"
 
 namespace app {
 namespace {

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "raft/practice/assignment.h"
-#include "render/catalog.h"
+#include "render/scene/catalog.h"
 
 namespace app {
 

@@ -5,7 +5,7 @@
 
 #include "app/framework/text/languages.h"
 #include "raft/practice/assignment.h"
-#include "render/term_table.h"
+#include "render/logs/term_table.h"
 
 namespace app {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "raft/practice/quiz.h"
-#include "render/term_table.h"
+#include "render/logs/term_table.h"
 
 namespace app {
 

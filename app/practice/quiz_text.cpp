@@ -9,7 +9,7 @@
 #include "app/practice/misconceptions.h"
 #include "app/practice/practice_text.h"
 #include "raft/core/client.h"
-#include "render/format.h"
+#include "render/scene/format.h"
 
 namespace app {
 namespace {

@@ -8,7 +8,7 @@
 #include "app/practice/setup_form.h"
 #include "raft/sim/disk_check.h"
 #include "raft/sim/world.h"
-#include "render/catalog.h"
+#include "render/scene/catalog.h"
 
 namespace app {
 

@@ -5,7 +5,7 @@
 #include "raft/file/text/name_text.h"
 #include "raft/file/text/typed_text.h"
 #include "raft/sim/disk_check.h"
-#include "render/format.h"
+#include "render/scene/format.h"
 
 namespace app {
 namespace {

@@ -12,10 +12,10 @@
 #include "app/framework/ui/widgets.h"
 #include "app/play/commands/command_table.h"
 #include "app/play/ui/shared/tab_bar.h"
-#include "render/draw.h"
-#include "render/log_table.h"
+#include "render/logs/log_table.h"
+#include "render/scene/draw.h"
+#include "render/scene/symbols.h"
 #include "render/stage/gesture_picture.h"
-#include "render/symbols.h"
 #include "third_party/imgui/outlines.h"
 
 namespace app {

@@ -9,9 +9,9 @@
 #include "app/play/ui/shared/scene_view.h"
 #include "app/system/file_system.h"
 #include "raft/history/replay.h"
-#include "render/picture.h"
-#include "render/svg.h"
-#include "render/text_layout.h"
+#include "render/figures/picture.h"
+#include "render/scene/svg.h"
+#include "render/scene/text_layout.h"
 
 namespace app {
 namespace {

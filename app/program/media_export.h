@@ -16,7 +16,7 @@
 #include "app/play/ui/shared/run_context.h"
 #include "app/system/media_writer.h"
 #include "raft/history/run.h"
-#include "render/scene.h"
+#include "render/scene/scene.h"
 
 namespace app {
 

@@ -13,7 +13,7 @@
 #include "raft/file/import/foreign_log.h"
 #include "raft/file/scenario/scenario.h"
 #include "raft/sim/capabilities.h"
-#include "render/view.h"
+#include "render/scene/view.h"
 
 namespace app {
 namespace {

@@ -11,7 +11,7 @@
 #include <variant>
 #include <vector>
 
-#include "render/scene.h"
+#include "render/scene/scene.h"
 
 namespace app {
 

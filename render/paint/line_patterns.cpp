@@ -5,7 +5,7 @@
 #include <cmath>
 #include <numbers>
 
-#include "render/draw.h"
+#include "render/scene/draw.h"
 
 namespace render {
 

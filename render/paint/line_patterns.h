@@ -5,7 +5,7 @@
 #include <span>
 #include <vector>
 
-#include "render/scene.h"
+#include "render/scene/scene.h"
 
 namespace render {
 

@@ -6,9 +6,9 @@
 #include <span>
 #include <vector>
 
-#include "render/draw.h"
 #include "render/paint/line_patterns.h"
-#include "render/text_layout.h"
+#include "render/scene/draw.h"
+#include "render/scene/text_layout.h"
 #include "third_party/fonts/font_metrics.h"
 #include "third_party/imgui/outlines.h"
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "render/paint/paint_cache.h"
-#include "render/scene.h"
+#include "render/scene/scene.h"
 
 namespace render {
 

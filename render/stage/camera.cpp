@@ -4,8 +4,8 @@
 #include <cmath>
 #include <variant>
 
-#include "render/draw.h"
-#include "render/text_layout.h"
+#include "render/scene/draw.h"
+#include "render/scene/text_layout.h"
 
 namespace render {
 

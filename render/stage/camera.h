@@ -1,9 +1,9 @@
 // Zooms in on a part of the stage by translating and scaling the finished scene.
 #pragma once
 
-#include "render/scene.h"
+#include "render/scene/scene.h"
+#include "render/scene/view.h"
 #include "render/stage/node_layout.h"
-#include "render/view.h"
 
 namespace render {
 

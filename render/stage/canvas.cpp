@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "render/text_layout.h"
+#include "render/scene/text_layout.h"
 
 namespace render {
 

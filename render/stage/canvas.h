@@ -4,14 +4,14 @@
 #include <string>
 
 #include "raft/sim/world.h"
-#include "render/draw.h"
-#include "render/free_space.h"
-#include "render/geometry.h"
-#include "render/scene.h"
-#include "render/stage/emphasis.h"
+#include "render/scene/draw.h"
+#include "render/scene/emphasis.h"
+#include "render/scene/free_space.h"
+#include "render/scene/geometry.h"
+#include "render/scene/scene.h"
+#include "render/scene/theme.h"
+#include "render/scene/view.h"
 #include "render/stage/node_layout.h"
-#include "render/theme.h"
-#include "render/view.h"
 
 namespace render {
 

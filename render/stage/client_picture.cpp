@@ -7,13 +7,13 @@
 #include <utility>
 
 #include "raft/sim/logs.h"
-#include "render/draw.h"
-#include "render/format.h"
-#include "render/stage/annotations.h"
-#include "render/stage/emphasis.h"
+#include "render/scene/annotations.h"
+#include "render/scene/draw.h"
+#include "render/scene/emphasis.h"
+#include "render/scene/format.h"
+#include "render/scene/text_layout.h"
+#include "render/scene/theme.h"
 #include "render/stage/message_text.h"
-#include "render/text_layout.h"
-#include "render/theme.h"
 
 namespace render {
 

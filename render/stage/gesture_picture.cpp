@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "render/draw.h"
-#include "render/stage/role_style.h"
-#include "render/theme.h"
+#include "render/scene/draw.h"
+#include "render/scene/role_style.h"
+#include "render/scene/theme.h"
 
 namespace render {
 

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "raft/core/node.h"
-#include "render/scene.h"
-#include "render/theme.h"
+#include "render/scene/scene.h"
+#include "render/scene/theme.h"
 
 namespace render {
 

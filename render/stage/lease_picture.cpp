@@ -4,10 +4,10 @@
 #include <string>
 
 #include "raft/sim/lease.h"
-#include "render/draw.h"
-#include "render/format.h"
-#include "render/symbols.h"
-#include "render/text_layout.h"
+#include "render/scene/draw.h"
+#include "render/scene/format.h"
+#include "render/scene/symbols.h"
+#include "render/scene/text_layout.h"
 
 namespace render {
 namespace {

@@ -4,9 +4,9 @@
 #include <cmath>
 #include <optional>
 
-#include "render/draw.h"
-#include "render/stage/annotations.h"
-#include "render/theme.h"
+#include "render/scene/annotations.h"
+#include "render/scene/draw.h"
+#include "render/scene/theme.h"
 
 namespace render {
 

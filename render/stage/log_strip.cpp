@@ -1,9 +1,9 @@
 #include "render/stage/log_strip.h"
 
-#include "render/log_columns.h"
-#include "render/stage/annotations.h"
+#include "render/logs/log_columns.h"
+#include "render/scene/annotations.h"
+#include "render/scene/text_layout.h"
 #include "render/stage/tally_picture.h"
-#include "render/text_layout.h"
 
 namespace render {
 namespace {

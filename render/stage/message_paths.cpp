@@ -8,7 +8,7 @@
 #include <optional>
 #include <utility>
 
-#include "render/draw.h"
+#include "render/scene/draw.h"
 
 namespace render {
 

@@ -9,15 +9,15 @@
 #include <utility>
 #include <variant>
 
-#include "render/draw.h"
-#include "render/stage/annotations.h"
+#include "render/scene/annotations.h"
+#include "render/scene/draw.h"
+#include "render/scene/role_style.h"
+#include "render/scene/symbols.h"
+#include "render/scene/text_layout.h"
+#include "render/scene/theme.h"
 #include "render/stage/canvas.h"
 #include "render/stage/message_outline.h"
 #include "render/stage/message_text.h"
-#include "render/stage/role_style.h"
-#include "render/symbols.h"
-#include "render/text_layout.h"
-#include "render/theme.h"
 
 namespace render {
 

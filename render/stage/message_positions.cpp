@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "raft/core/message.h"
-#include "render/burst_filter.h"
-#include "render/draw.h"
+#include "render/scene/burst_filter.h"
+#include "render/scene/draw.h"
 #include "render/stage/message_paths.h"
 
 namespace render {

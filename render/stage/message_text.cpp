@@ -5,7 +5,7 @@
 #include <variant>
 
 #include "raft/sim/capabilities.h"
-#include "render/format.h"
+#include "render/scene/format.h"
 
 namespace render {
 

@@ -5,10 +5,10 @@
 
 #include "raft/core/utf8.h"
 #include "raft/sim/capabilities.h"
-#include "render/format.h"
-#include "render/stage/annotations.h"
+#include "render/scene/annotations.h"
+#include "render/scene/format.h"
+#include "render/scene/text_layout.h"
 #include "render/stage/tally_picture.h"
-#include "render/text_layout.h"
 
 namespace render {
 namespace {

@@ -1,8 +1,8 @@
 // Draws the inside of a node, from top to bottom: its name, its term, the value of its state machine, and its ballot.
 #pragma once
 
+#include "render/scene/symbols.h"
 #include "render/stage/canvas.h"
-#include "render/symbols.h"
 
 namespace render {
 

@@ -10,7 +10,7 @@
 #include <numbers>
 #include <optional>
 
-#include "render/draw.h"
+#include "render/scene/draw.h"
 
 namespace render {
 namespace {

@@ -7,7 +7,7 @@
 
 #include <vector>
 
-#include "render/view.h"
+#include "render/scene/view.h"
 
 namespace render {
 

@@ -9,16 +9,16 @@
 #include "raft/sim/capabilities.h"
 #include "raft/sim/membership.h"
 #include "raft/sim/world.h"
-#include "render/draw.h"
-#include "render/format.h"
-#include "render/stage/annotations.h"
+#include "render/scene/annotations.h"
+#include "render/scene/draw.h"
+#include "render/scene/format.h"
+#include "render/scene/role_style.h"
+#include "render/scene/text_layout.h"
+#include "render/scene/theme.h"
+#include "render/scene/view.h"
 #include "render/stage/canvas.h"
 #include "render/stage/node_face.h"
-#include "render/stage/role_style.h"
 #include "render/stage/tally_picture.h"
-#include "render/text_layout.h"
-#include "render/theme.h"
-#include "render/view.h"
 
 namespace render {
 

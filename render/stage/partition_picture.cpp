@@ -8,7 +8,7 @@
 
 #include "raft/core/join.h"
 #include "raft/sim/cuts.h"
-#include "render/text_layout.h"
+#include "render/scene/text_layout.h"
 
 namespace render {
 namespace {

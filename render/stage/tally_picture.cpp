@@ -9,10 +9,10 @@
 #include "raft/core/replication.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
-#include "render/format.h"
-#include "render/stage/annotations.h"
-#include "render/symbols.h"
-#include "render/text_layout.h"
+#include "render/scene/annotations.h"
+#include "render/scene/format.h"
+#include "render/scene/symbols.h"
+#include "render/scene/text_layout.h"
 
 namespace render {
 namespace {

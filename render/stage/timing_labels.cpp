@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "render/format.h"
-#include "render/text_layout.h"
+#include "render/scene/format.h"
+#include "render/scene/text_layout.h"
 
 namespace render {
 namespace {

@@ -9,10 +9,10 @@
 #include <variant>
 #include <vector>
 
-#include "render/draw.h"
-#include "render/sentence.h"
-#include "render/stage/annotations.h"
-#include "render/text_layout.h"
+#include "render/scene/annotations.h"
+#include "render/scene/draw.h"
+#include "render/scene/sentence.h"
+#include "render/scene/text_layout.h"
 
 namespace render {
 namespace {

@@ -2,9 +2,9 @@
 // them.
 #pragma once
 
-#include "render/geometry.h"
-#include "render/scene.h"
-#include "render/view.h"
+#include "render/scene/geometry.h"
+#include "render/scene/scene.h"
+#include "render/scene/view.h"
 
 namespace render {
 

@@ -12,10 +12,10 @@
 #include <vector>
 
 #include "raft/core/message.h"
-#include "render/burst_filter.h"
-#include "render/draw.h"
-#include "render/stage/role_style.h"
-#include "render/theme.h"
+#include "render/scene/burst_filter.h"
+#include "render/scene/draw.h"
+#include "render/scene/role_style.h"
+#include "render/scene/theme.h"
 
 namespace render {
 

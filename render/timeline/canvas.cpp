@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "render/scene.h"
+#include "render/scene/scene.h"
 
 namespace render {
 

@@ -11,9 +11,9 @@
 #include "raft/core/node.h"
 #include "raft/sim/bookmark.h"
 #include "raft/sim/time.h"
-#include "render/scene.h"
-#include "render/timeline.h"
-#include "render/view.h"
+#include "render/scene/scene.h"
+#include "render/scene/view.h"
+#include "render/timeline/timeline.h"
 
 namespace render {
 

@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "render/draw.h"
-#include "render/theme.h"
+#include "render/scene/draw.h"
+#include "render/scene/theme.h"
 #include "render/timeline/canvas.h"
 
 namespace render {

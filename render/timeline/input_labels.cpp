@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "raft/sim/input_group.h"
-#include "render/format.h"
+#include "render/scene/format.h"
 #include "render/stage/partition_picture.h"
 
 namespace render {

@@ -6,7 +6,7 @@
 
 #include "raft/sim/input.h"
 #include "raft/sim/network.h"
-#include "render/catalog.h"
+#include "render/scene/catalog.h"
 
 namespace render {
 

@@ -7,11 +7,11 @@
 #include <utility>
 #include <vector>
 
-#include "render/draw.h"
-#include "render/format.h"
-#include "render/stage/role_style.h"
-#include "render/text_layout.h"
-#include "render/theme.h"
+#include "render/scene/draw.h"
+#include "render/scene/format.h"
+#include "render/scene/role_style.h"
+#include "render/scene/text_layout.h"
+#include "render/scene/theme.h"
 
 namespace render {
 

@@ -7,9 +7,9 @@
 #include <utility>
 #include <vector>
 
-#include "render/draw.h"
-#include "render/symbols.h"
-#include "render/theme.h"
+#include "render/scene/draw.h"
+#include "render/scene/symbols.h"
+#include "render/scene/theme.h"
 
 namespace render {
 

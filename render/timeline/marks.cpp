@@ -9,11 +9,11 @@
 #include <utility>
 
 #include "raft/sim/input_group.h"
-#include "render/draw.h"
-#include "render/format.h"
-#include "render/symbols.h"
-#include "render/text_layout.h"
-#include "render/theme.h"
+#include "render/scene/draw.h"
+#include "render/scene/format.h"
+#include "render/scene/symbols.h"
+#include "render/scene/text_layout.h"
+#include "render/scene/theme.h"
 #include "render/timeline/input_labels.h"
 #include "render/timeline/mark_groups.h"
 

@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "raft/history/operations.h"
-#include "render/draw.h"
-#include "render/format.h"
-#include "render/text_layout.h"
+#include "render/scene/draw.h"
+#include "render/scene/format.h"
+#include "render/scene/text_layout.h"
 
 namespace render {
 

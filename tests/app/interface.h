@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "app/program/program.h"
-#include "render/geometry.h"
+#include "render/scene/geometry.h"
 
 struct ImGuiWindow;
 

@@ -7,7 +7,7 @@ struct Transport {};
 
 #include "raft/core/log.h"
 
-#if defined(IS_OTHER_PROJECT) && __has_include("render/scene.h")
+#if defined(IS_OTHER_PROJECT) && __has_include("render/scene/scene.h")
 #error "raftarium::raft must not offer the rest of the repository"
 #endif
 

@@ -1,7 +1,7 @@
 // How different two colours look, also to colour-blind people.
 #pragma once
 
-#include "render/scene.h"
+#include "render/scene/scene.h"
 
 namespace picture_tests {
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "render/stage/emphasis.h"
-#include "render/theme.h"
+#include "render/scene/emphasis.h"
+#include "render/scene/theme.h"
 
 namespace picture_tests {
 

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "render/theme.h"
+#include "render/scene/theme.h"
 
 namespace picture_tests {
 

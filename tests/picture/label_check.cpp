@@ -8,7 +8,7 @@
 #include <variant>
 #include <vector>
 
-#include "render/stage/emphasis.h"
+#include "render/scene/emphasis.h"
 #include "render/stage/message_text.h"
 #include "tests/picture/scene_checks.h"
 

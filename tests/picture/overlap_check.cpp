@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "raft/core/message.h"
-#include "render/stage/emphasis.h"
+#include "render/scene/emphasis.h"
 #include "tests/picture/color_names.h"
 #include "tests/picture/scene_checks.h"
 

@@ -4,9 +4,9 @@
 #include <cmath>
 #include <vector>
 
-#include "render/draw.h"
-#include "render/text_layout.h"
-#include "render/theme.h"
+#include "render/scene/draw.h"
+#include "render/scene/text_layout.h"
+#include "render/scene/theme.h"
 #include "tests/picture/color_names.h"
 #include "tests/picture/scene_checks.h"
 

@@ -2,9 +2,9 @@
 #pragma once
 
 #include "raft/sim/world.h"
-#include "render/scene.h"
-#include "render/timeline.h"
-#include "render/view.h"
+#include "render/scene/scene.h"
+#include "render/scene/view.h"
+#include "render/timeline/timeline.h"
 
 namespace picture_tests {
 

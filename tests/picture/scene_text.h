@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "render/scene.h"
-#include "render/theme.h"
+#include "render/scene/scene.h"
+#include "render/scene/theme.h"
 
 namespace picture_tests {
 

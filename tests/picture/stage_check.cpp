@@ -8,10 +8,10 @@
 #include <string>
 
 #include "raft/sim/logs.h"
-#include "render/draw.h"
-#include "render/stage/emphasis.h"
+#include "render/scene/draw.h"
+#include "render/scene/emphasis.h"
+#include "render/scene/role_style.h"
 #include "render/stage/node_layout.h"
-#include "render/stage/role_style.h"
 #include "tests/picture/color_names.h"
 #include "tests/picture/scene_checks.h"
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "render/timeline/arrows.h"
-#include "render/timeline_scene.h"
+#include "render/timeline/timeline_scene.h"
 #include "tests/picture/scene_checks.h"
 
 namespace picture_tests {

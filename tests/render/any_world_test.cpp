@@ -6,9 +6,9 @@
 #include <cmath>
 
 #include "raft/sim/random.h"
-#include "render/picture.h"
-#include "render/stage_scene.h"
-#include "render/timeline_scene.h"
+#include "render/figures/picture.h"
+#include "render/stage/stage_scene.h"
+#include "render/timeline/timeline_scene.h"
 #include "tests/picture/scene_checks.h"
 #include "tests/render/worlds.h"
 

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "render/catalog.h"
+#include "render/scene/catalog.h"
 
 namespace render_tests {
 

@@ -4,8 +4,8 @@
 
 #include <string>
 
-#include "render/stage_scene.h"
-#include "render/timeline_scene.h"
+#include "render/stage/stage_scene.h"
+#include "render/timeline/timeline_scene.h"
 #include "tests/golden.h"
 #include "tests/picture/scene_text.h"
 #include "tests/render/worlds.h"

@@ -5,10 +5,10 @@
 #include <algorithm>
 #include <tuple>
 
-#include "render/picture.h"
-#include "render/stage_scene.h"
-#include "render/text_layout.h"
-#include "render/timeline_scene.h"
+#include "render/figures/picture.h"
+#include "render/scene/text_layout.h"
+#include "render/stage/stage_scene.h"
+#include "render/timeline/timeline_scene.h"
 #include "tests/picture/scene_checks.h"
 #include "tests/render/worlds.h"
 

@@ -4,8 +4,8 @@
 #include <vector>
 
 #include "raft/history/run.h"
-#include "render/timeline.h"
-#include "render/view.h"
+#include "render/scene/view.h"
+#include "render/timeline/timeline.h"
 
 namespace render_tests {
 

@@ -3,9 +3,9 @@
 #include <fmt/format.h>
 
 #include "app/framework/text/text_analysis.h"
-#include "render/sentence.h"
-#include "render/svg.h"
-#include "render/theme.h"
+#include "render/scene/sentence.h"
+#include "render/scene/svg.h"
+#include "render/scene/theme.h"
 
 namespace app {
 namespace {

@@ -6,7 +6,7 @@
 
 #include <string>
 #include <string_view>
-#include "render/mentions.h"
+#include "render/scene/mentions.h"
 
 namespace app {
 
@@ -15,7 +15,7 @@ std::string html_document(const std::string& language, std::string_view title, s
                           const std::string& body);
 
 // Escapes the text, and converts its **bold** words. Unless `nodes` is 0, it also marks the nodes, entries and terms
-// that the text names (render/mentions.h).
+// that the text names (render/scene/mentions.h).
 std::string html_of(std::string_view text, const render::SentenceNodes& nodes = {});
 
 // Returns the CSS class that gives an element the fill of this term.

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "raft/lesson/lesson.h"
-#include "render/catalog.h"
+#include "render/scene/catalog.h"
 
 namespace app {
 

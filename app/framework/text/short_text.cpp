@@ -9,7 +9,7 @@
 #include "raft/core/foreign_command.h"
 #include "raft/core/join.h"
 #include "raft/core/reflection.h"
-#include "render/format.h"
+#include "render/scene/format.h"
 #include "render/timeline/input_labels.h"
 
 namespace app {

@@ -11,7 +11,7 @@
 #include "raft/sim/input.h"
 #include "raft/sim/time.h"
 #include "raft/sim/world.h"
-#include "render/catalog.h"
+#include "render/scene/catalog.h"
 
 namespace app {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "raft/lesson/lesson.h"
-#include "render/text_layout.h"
+#include "render/scene/text_layout.h"
 
 namespace app {
 namespace {

@@ -4,7 +4,7 @@
 #include <string_view>
 #include <vector>
 
-#include "render/text_layout.h"
+#include "render/scene/text_layout.h"
 
 namespace app {
 

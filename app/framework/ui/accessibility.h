@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-#include "render/geometry.h"
+#include "render/scene/geometry.h"
 
 namespace app {
 

@@ -5,7 +5,7 @@
 
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
-#include "render/thumbnail.h"
+#include "render/figures/thumbnail.h"
 
 namespace app {
 namespace {

@@ -11,8 +11,8 @@
 #include "app/framework/text/text_analysis.h"
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
-#include "render/sentence.h"
-#include "render/text_layout.h"
+#include "render/scene/sentence.h"
+#include "render/scene/text_layout.h"
 
 namespace app {
 namespace {

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "app/framework/ui/style.h"
-#include "render/stage_scene.h"
+#include "render/stage/stage_scene.h"
 
 namespace app {
 

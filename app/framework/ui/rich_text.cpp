@@ -10,8 +10,8 @@
 #include "app/framework/text/text_analysis.h"
 #include "app/framework/ui/style.h"
 #include "app/framework/ui/widgets.h"
-#include "render/sentence.h"
-#include "render/text_layout.h"
+#include "render/scene/sentence.h"
+#include "render/scene/text_layout.h"
 #include "third_party/fonts/font_metrics.h"
 
 namespace app {

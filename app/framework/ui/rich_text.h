@@ -12,9 +12,9 @@
 #include "app/framework/text/languages.h"
 #include "app/framework/ui/sentence_symbols.h"
 #include "app/framework/ui/style.h"
-#include "render/geometry.h"
-#include "render/text_layout.h"
-#include "render/theme.h"
+#include "render/scene/geometry.h"
+#include "render/scene/text_layout.h"
+#include "render/scene/theme.h"
 
 namespace app {
 

@@ -1,7 +1,7 @@
 #include "app/framework/ui/sentence_symbols.h"
 
 #include "app/framework/ui/rich_text.h"
-#include "render/sentence.h"
+#include "render/scene/sentence.h"
 
 #include <utility>
 

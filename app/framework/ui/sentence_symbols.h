@@ -1,10 +1,10 @@
 #pragma once
 
-// Nodes, entries and terms as symbols in the sentences of the window (render/sentence.h).
+// Nodes, entries and terms as symbols in the sentences of the window (render/scene/sentence.h).
 
 #include "app/framework/ui/style.h"
 #include "raft/sim/world.h"
-#include "render/text_layout.h"
+#include "render/scene/text_layout.h"
 
 #include <imgui.h>
 

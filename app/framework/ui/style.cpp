@@ -6,7 +6,7 @@
 #include <cmath>
 #include <vector>
 
-#include "render/text_layout.h"
+#include "render/scene/text_layout.h"
 #include "third_party/fonts/fonts.h"
 
 namespace app {

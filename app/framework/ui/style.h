@@ -8,11 +8,11 @@
 
 #include "app/framework/text/languages.h"
 #include "app/framework/ui/accessibility.h"
-#include "render/catalog.h"
 #include "render/paint/paint.h"
-#include "render/text_layout.h"
-#include "render/theme.h"
-#include "render/view.h"
+#include "render/scene/catalog.h"
+#include "render/scene/text_layout.h"
+#include "render/scene/theme.h"
+#include "render/scene/view.h"
 
 namespace app {
 

@@ -14,8 +14,8 @@
 #include "app/play/text/spoken_text.h"
 #include "app/play/ui/shared/shortcuts.h"
 #include "raft/lab/trials_csv.h"
-#include "render/draw.h"
-#include "render/timeline_scene.h"
+#include "render/scene/draw.h"
+#include "render/timeline/timeline_scene.h"
 
 namespace app {
 namespace {

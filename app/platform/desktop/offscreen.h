@@ -9,7 +9,7 @@
 #include "app/platform/desktop/os/desktop.h"
 #include "app/platform/desktop/window.h"
 #include "app/system/media_writer.h"
-#include "render/scene.h"
+#include "render/scene/scene.h"
 
 namespace app {
 

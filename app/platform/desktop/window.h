@@ -15,7 +15,7 @@
 #include "app/framework/action.h"
 #include "render/paint/paint.h"
 #include "render/paint/png.h"
-#include "render/scene.h"
+#include "render/scene/scene.h"
 
 struct GLFWwindow;
 

@@ -10,7 +10,7 @@
 #include "app/play/session/view_state.h"
 #include "raft/core/node.h"
 #include "raft/sim/world.h"
-#include "render/catalog.h"
+#include "render/scene/catalog.h"
 
 namespace app {
 

@@ -10,7 +10,7 @@
 #include "app/play/session/branch_tree.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/transfer_obstacle.h"
-#include "render/format.h"
+#include "render/scene/format.h"
 
 namespace app {
 namespace {

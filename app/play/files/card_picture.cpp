@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <deque>
 
-#include "render/thumbnail.h"
+#include "render/figures/thumbnail.h"
 
 namespace app {
 namespace {

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "render/catalog.h"
+#include "render/scene/catalog.h"
 
 namespace app {
 

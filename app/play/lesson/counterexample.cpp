@@ -6,7 +6,7 @@
 #include "app/play/lesson/lesson_builder.h"
 #include "app/play/text/flaw_text.h"
 #include "raft/core/join.h"
-#include "render/log_row.h"
+#include "render/logs/log_row.h"
 
 namespace app {
 namespace {

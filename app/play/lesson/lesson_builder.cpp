@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "render/view.h"
+#include "render/scene/view.h"
 
 namespace app {
 

@@ -4,7 +4,7 @@
 #include <span>
 #include <utility>
 
-#include "render/format.h"
+#include "render/scene/format.h"
 
 namespace app {
 namespace {

@@ -11,7 +11,7 @@
 #include "app/play/lesson/lesson_player.h"
 #include "raft/lesson/lesson.h"
 #include "raft/sim/world.h"
-#include "render/view.h"
+#include "render/scene/view.h"
 
 namespace app {
 

@@ -10,11 +10,11 @@
 #include "app/play/lesson/lesson_player.h"
 #include "app/play/panel_data/message_data.h"
 #include "app/play/text/violation_labels.h"
-#include "render/sentence.h"
-#include "render/stage_scene.h"
-#include "render/svg.h"
-#include "render/theme.h"
-#include "render/view.h"
+#include "render/scene/sentence.h"
+#include "render/scene/svg.h"
+#include "render/scene/theme.h"
+#include "render/scene/view.h"
+#include "render/stage/stage_scene.h"
 
 namespace app {
 namespace {

@@ -5,7 +5,7 @@
 
 #include "app/framework/text/languages.h"
 #include "app/framework/text/short_text.h"
-#include "render/text_layout.h"
+#include "render/scene/text_layout.h"
 
 namespace app {
 namespace {

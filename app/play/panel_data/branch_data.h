@@ -12,7 +12,7 @@
 #include "app/play/session/session.h"
 #include "app/play/text/comparison_text.h"
 #include "raft/history/run.h"
-#include "render/catalog.h"
+#include "render/scene/catalog.h"
 
 namespace app {
 

@@ -18,7 +18,7 @@
 #include "app/play/text/event_text.h"
 #include "raft/history/event_rows.h"
 #include "raft/history/history.h"
-#include "render/catalog.h"
+#include "render/scene/catalog.h"
 
 namespace app {
 

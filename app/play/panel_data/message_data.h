@@ -7,7 +7,7 @@
 #include "app/framework/cached.h"
 #include "app/play/panel_data/world_version.h"
 #include "raft/history/message_journey.h"
-#include "render/message_card.h"
+#include "render/stage/message_card.h"
 
 namespace app {
 

@@ -16,8 +16,8 @@
 #include "app/play/panel_data/variables_cache.h"
 #include "app/play/panel_data/why_data.h"
 #include "app/play/session/view_state.h"
-#include "render/timeline.h"
-#include "render/violation_marks.h"
+#include "render/scene/violation_marks.h"
+#include "render/timeline/timeline.h"
 
 namespace app {
 

@@ -14,7 +14,7 @@
 #include "raft/why/safety/clients_verdict.h"
 #include "raft/why/safety/contradiction.h"
 #include "raft/why/safety/evidence.h"
-#include "render/catalog.h"
+#include "render/scene/catalog.h"
 #include "render/timeline/highlights.h"
 
 namespace app {

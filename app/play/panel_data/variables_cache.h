@@ -7,7 +7,7 @@
 #include "app/framework/cached.h"
 #include "app/play/session/session.h"
 #include "raft/history/replay.h"
-#include "render/view.h"
+#include "render/scene/view.h"
 
 namespace app {
 

@@ -13,7 +13,7 @@
 #include "app/system/media_writer.h"
 #include "raft/history/run.h"
 #include "raft/sim/time.h"
-#include "render/motion.h"
+#include "render/scene/motion.h"
 
 namespace app {
 

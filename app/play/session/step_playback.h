@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "raft/history/run.h"
-#include "render/motion.h"
+#include "render/scene/motion.h"
 
 namespace app {
 

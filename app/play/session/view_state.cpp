@@ -5,7 +5,7 @@
 
 #include "raft/core/reflection.h"
 #include "raft/sim/logs.h"
-#include "render/view.h"
+#include "render/scene/view.h"
 
 namespace app {
 namespace {

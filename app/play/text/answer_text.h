@@ -10,7 +10,7 @@
 #include "raft/sim/world.h"
 #include "raft/why/answers/idle_input.h"
 #include "raft/why/answers/statement.h"
-#include "render/catalog.h"
+#include "render/scene/catalog.h"
 
 namespace app {
 

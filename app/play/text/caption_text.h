@@ -8,7 +8,7 @@
 
 #include "raft/history/history.h"
 #include "raft/why/answers/claim.h"
-#include "render/picture.h"
+#include "render/figures/picture.h"
 
 namespace app {
 

@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "raft/sim/client.h"
-#include "render/catalog.h"
+#include "render/scene/catalog.h"
 
 namespace app {
 

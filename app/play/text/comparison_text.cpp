@@ -11,7 +11,7 @@
 #include "raft/core/client.h"
 #include "raft/core/join.h"
 #include "raft/sim/logs.h"
-#include "render/format.h"
+#include "render/scene/format.h"
 
 namespace app {
 namespace {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "raft/sim/world.h"
-#include "render/catalog.h"
+#include "render/scene/catalog.h"
 
 namespace app {
 

@@ -8,7 +8,7 @@
 #include "raft/history/event_rows.h"
 #include "raft/history/highlights.h"
 #include "raft/history/history.h"
-#include "render/catalog.h"
+#include "render/scene/catalog.h"
 
 namespace app {
 

@@ -9,7 +9,7 @@
 
 #include "raft/history/history.h"
 #include "raft/why/story/outcomes.h"
-#include "render/catalog.h"
+#include "render/scene/catalog.h"
 
 namespace app {
 

@@ -11,7 +11,7 @@
 #include "raft/core/foreign_command.h"
 #include "raft/core/join.h"
 #include "raft/core/message.h"
-#include "render/format.h"
+#include "render/scene/format.h"
 #include "render/stage/message_text.h"
 #include "render/timeline/mark_groups.h"
 

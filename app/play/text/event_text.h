@@ -11,7 +11,7 @@
 #include "raft/history/record.h"
 #include "raft/sim/choices.h"
 #include "raft/why/causes/causes.h"
-#include "render/catalog.h"
+#include "render/scene/catalog.h"
 
 namespace app {
 

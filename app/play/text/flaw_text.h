@@ -6,7 +6,7 @@
 
 #include "raft/explore/explorer.h"
 #include "raft/explore/story.h"
-#include "render/catalog.h"
+#include "render/scene/catalog.h"
 
 namespace app {
 

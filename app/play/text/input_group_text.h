@@ -9,7 +9,7 @@
 #include "app/play/text/event_text.h"
 #include "raft/sim/input.h"
 #include "raft/sim/input_group.h"
-#include "render/catalog.h"
+#include "render/scene/catalog.h"
 
 namespace app {
 

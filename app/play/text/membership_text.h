@@ -4,7 +4,7 @@
 #include <string>
 
 #include "raft/sim/world.h"
-#include "render/catalog.h"
+#include "render/scene/catalog.h"
 
 namespace app {
 

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "raft/history/message_journey.h"
-#include "render/message_card.h"
+#include "render/stage/message_card.h"
 
 namespace app {
 

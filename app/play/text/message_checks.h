@@ -2,7 +2,7 @@
 #pragma once
 
 #include "raft/history/message_journey.h"
-#include "render/message_card.h"
+#include "render/stage/message_card.h"
 
 namespace app {
 

@@ -8,7 +8,7 @@
 #include "raft/core/replication.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/lease.h"
-#include "render/format.h"
+#include "render/scene/format.h"
 
 namespace app {
 namespace {

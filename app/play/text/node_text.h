@@ -8,7 +8,7 @@
 #include "app/play/text/target_facts.h"
 #include "raft/sim/logs.h"
 #include "raft/sim/world.h"
-#include "render/catalog.h"
+#include "render/scene/catalog.h"
 
 namespace app {
 

@@ -9,7 +9,7 @@
 #include "raft/core/events.h"
 #include "raft/core/node.h"
 #include "raft/history/decision.h"
-#include "render/catalog.h"
+#include "render/scene/catalog.h"
 
 namespace app {
 

@@ -8,7 +8,7 @@
 #include "raft/why/safety/clients_verdict.h"
 #include "raft/why/safety/evidence.h"
 #include "raft/why/safety/wrong_answer.h"
-#include "render/catalog.h"
+#include "render/scene/catalog.h"
 
 namespace app {
 

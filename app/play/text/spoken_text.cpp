@@ -8,7 +8,7 @@
 #include "raft/core/join.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
-#include "render/format.h"
+#include "render/scene/format.h"
 
 namespace app {
 namespace {

@@ -6,8 +6,8 @@
 
 #include "app/play/text/why_not_text.h"
 #include "raft/sim/world.h"
-#include "render/catalog.h"
-#include "render/scene.h"
+#include "render/scene/catalog.h"
+#include "render/scene/scene.h"
 
 namespace app {
 

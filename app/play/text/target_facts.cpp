@@ -15,8 +15,8 @@
 #include "raft/sim/imported_trace.h"
 #include "raft/sim/logs.h"
 #include "raft/sim/membership.h"
-#include "render/format.h"
-#include "render/log_row.h"
+#include "render/logs/log_row.h"
+#include "render/scene/format.h"
 #include "render/stage/node_picture.h"
 
 namespace app {

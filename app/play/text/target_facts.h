@@ -7,8 +7,8 @@
 #include "raft/history/operations.h"
 #include "raft/sim/world.h"
 #include "raft/why/causes/changes.h"
-#include "render/catalog.h"
-#include "render/scene.h"
+#include "render/scene/catalog.h"
+#include "render/scene/scene.h"
 
 namespace app {
 

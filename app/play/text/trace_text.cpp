@@ -9,7 +9,7 @@
 #include "raft/core/join.h"
 #include "raft/file/text/problem.h"
 #include "raft/sim/capabilities.h"
-#include "render/format.h"
+#include "render/scene/format.h"
 
 namespace app {
 

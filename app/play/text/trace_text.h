@@ -6,7 +6,7 @@
 
 #include "raft/check/verdict.h"
 #include "raft/sim/world.h"
-#include "render/catalog.h"
+#include "render/scene/catalog.h"
 
 namespace app {
 

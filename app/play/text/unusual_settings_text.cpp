@@ -12,7 +12,7 @@
 #include "raft/core/rules.h"
 #include "raft/sim/capabilities.h"
 #include "raft/why/safety/voters.h"
-#include "render/format.h"
+#include "render/scene/format.h"
 
 namespace app {
 namespace {

@@ -7,7 +7,7 @@
 
 #include "raft/sim/config.h"
 #include "raft/sim/world.h"
-#include "render/catalog.h"
+#include "render/scene/catalog.h"
 
 namespace app {
 

@@ -3,8 +3,8 @@
 
 #include "raft/history/history.h"
 #include "raft/why/safety/wrong_answer.h"
-#include "render/catalog.h"
-#include "render/violation_marks.h"
+#include "render/scene/catalog.h"
+#include "render/scene/violation_marks.h"
 
 namespace app {
 

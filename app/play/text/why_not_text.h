@@ -13,7 +13,7 @@
 #include "raft/why/answers/answer.h"
 #include "raft/why/answers/claim.h"
 #include "raft/why/what_if/what_if.h"
-#include "render/catalog.h"
+#include "render/scene/catalog.h"
 
 namespace app {
 

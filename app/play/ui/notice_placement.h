@@ -3,7 +3,7 @@
 #pragma once
 
 #include "app/play/ui/notices.h"
-#include "render/scene.h"
+#include "render/scene/scene.h"
 
 namespace app {
 

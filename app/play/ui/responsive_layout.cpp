@@ -8,7 +8,7 @@
 #include "app/play/ui/stage/message_card_buttons.h"
 #include "app/play/ui/stage/request_box.h"
 #include "app/play/ui/timeline/timeline_panel.h"
-#include "render/stage_scene.h"
+#include "render/stage/stage_scene.h"
 #include "third_party/imgui/outlines.h"
 
 namespace app {

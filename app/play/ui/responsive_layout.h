@@ -9,7 +9,7 @@
 #include "app/framework/ui/style.h"
 #include "app/play/lesson/lesson_focus.h"
 #include "app/play/ui/shared/run_context.h"
-#include "render/theme.h"
+#include "render/scene/theme.h"
 
 namespace app {
 

@@ -29,10 +29,10 @@
 #include "app/play/ui/timeline/time_bar.h"
 #include "app/play/ui/timeline/timeline_panel.h"
 #include "raft/sim/capabilities.h"
-#include "render/cluster_logs.h"
-#include "render/message_card.h"
+#include "render/stage/cluster_logs.h"
+#include "render/stage/message_card.h"
+#include "render/stage/stage_scene.h"
 #include "render/stage/violation_picture.h"
-#include "render/stage_scene.h"
 
 namespace app {
 namespace {

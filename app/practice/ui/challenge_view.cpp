@@ -14,8 +14,8 @@
 #include "app/practice/ui/move_list.h"
 #include "app/practice/ui/task_screen.h"
 #include "raft/sim/logs.h"
-#include "render/cluster_logs.h"
-#include "render/format.h"
+#include "render/scene/format.h"
+#include "render/stage/cluster_logs.h"
 
 namespace app {
 namespace {

@@ -4,7 +4,7 @@
 #include "app/framework/ui/page_screen.h"
 #include "app/practice/exam.h"
 #include "app/practice/practice_state.h"
-#include "render/stage_scene.h"
+#include "render/stage/stage_scene.h"
 
 namespace app {
 

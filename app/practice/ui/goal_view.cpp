@@ -5,8 +5,8 @@
 #include <cmath>
 
 #include "app/framework/ui/rich_text.h"
-#include "render/draw.h"
-#include "render/symbols.h"
+#include "render/scene/draw.h"
+#include "render/scene/symbols.h"
 
 namespace app {
 namespace {

@@ -7,10 +7,10 @@
 #include "app/framework/ui/widgets.h"
 #include "app/play/ui/shared/fact_table.h"
 #include "app/practice/challenge_text.h"
-#include "render/draw.h"
-#include "render/format.h"
-#include "render/symbols.h"
-#include "render/text_layout.h"
+#include "render/scene/draw.h"
+#include "render/scene/format.h"
+#include "render/scene/symbols.h"
+#include "render/scene/text_layout.h"
 
 namespace app {
 namespace {

@@ -11,7 +11,7 @@
 #include "app/practice/quiz_table.h"
 #include "app/practice/quiz_text.h"
 #include "app/practice/spoken_quiz.h"
-#include "render/log_table.h"
+#include "render/logs/log_table.h"
 
 namespace app {
 namespace {

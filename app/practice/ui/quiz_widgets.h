@@ -3,7 +3,7 @@
 
 #include "app/framework/ui/style.h"
 #include "app/practice/answer_review.h"
-#include "render/term_table.h"
+#include "render/logs/term_table.h"
 
 namespace app {
 

@@ -9,9 +9,9 @@
 #include "app/framework/text/short_text.h"
 #include "app/framework/ui/widgets.h"
 #include "app/practice/practice_text.h"
-#include "render/draw.h"
-#include "render/format.h"
-#include "render/symbols.h"
+#include "render/scene/draw.h"
+#include "render/scene/format.h"
+#include "render/scene/symbols.h"
 
 namespace app {
 namespace {

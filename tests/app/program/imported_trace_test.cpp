@@ -11,7 +11,7 @@
 #include "app/play/ui/shared/safety_summary.h"
 #include "raft/raftarium/checked_run.h"
 #include "raft/sim/imported_trace.h"
-#include "render/stage_scene.h"
+#include "render/stage/stage_scene.h"
 #include "tests/app/interface.h"
 #include "tests/picture/scene_checks.h"
 #include "tests/source_folder.h"

@@ -5,7 +5,7 @@
 #include <array>
 
 #include "app/play/lesson/lesson_focus.h"
-#include "render/text_layout.h"
+#include "render/scene/text_layout.h"
 #include "tests/app/interface.h"
 #include "tests/picture/scene_checks.h"
 #include "third_party/fonts/font_metrics.h"

@@ -11,7 +11,7 @@
 #include "app/play/text/input_group_text.h"
 #include "raft/sim/cuts.h"
 #include "raft/sim/situations.h"
-#include "render/format.h"
+#include "render/scene/format.h"
 #include "tests/app/statements/step_claim.h"
 
 namespace app_tests::statements {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "raft/core/configuration.h"
-#include "render/catalog.h"
+#include "render/scene/catalog.h"
 
 namespace app_tests::statements {
 

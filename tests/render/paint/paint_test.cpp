@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <numbers>
 
-#include "render/draw.h"
 #include "render/paint/line_patterns.h"
+#include "render/scene/draw.h"
 
 namespace render {
 namespace {

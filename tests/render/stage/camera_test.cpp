@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
-#include "render/draw.h"
-#include "render/scene.h"
-#include "render/stage_scene.h"
+#include "render/scene/draw.h"
+#include "render/scene/scene.h"
+#include "render/stage/stage_scene.h"
 #include "tests/render/worlds.h"
 
 namespace render {

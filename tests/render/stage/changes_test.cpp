@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "raft/core/join.h"
-#include "render/draw.h"
-#include "render/stage_scene.h"
-#include "render/text_layout.h"
+#include "render/scene/draw.h"
+#include "render/scene/text_layout.h"
+#include "render/stage/stage_scene.h"
 #include "tests/picture/scene_checks.h"
 #include "tests/render/worlds.h"
 

@@ -6,9 +6,9 @@
 #include <map>
 #include <string>
 
+#include "render/scene/text_layout.h"
 #include "render/stage/client_picture.h"
-#include "render/stage_scene.h"
-#include "render/text_layout.h"
+#include "render/stage/stage_scene.h"
 #include "tests/render/worlds.h"
 
 namespace render {

@@ -6,8 +6,8 @@
 #include <cmath>
 #include <vector>
 
-#include "render/stage_scene.h"
-#include "render/theme.h"
+#include "render/scene/theme.h"
+#include "render/stage/stage_scene.h"
 #include "tests/render/worlds.h"
 
 namespace render {

@@ -9,11 +9,11 @@
 #include <tuple>
 #include <vector>
 
-#include "render/format.h"
-#include "render/scene.h"
+#include "render/scene/format.h"
+#include "render/scene/scene.h"
+#include "render/scene/text_layout.h"
 #include "render/stage/node_layout.h"
-#include "render/stage_scene.h"
-#include "render/text_layout.h"
+#include "render/stage/stage_scene.h"
 #include "tests/render/worlds.h"
 
 namespace render {

@@ -6,10 +6,10 @@
 #include <optional>
 #include <vector>
 
-#include "render/draw.h"
+#include "render/scene/draw.h"
+#include "render/scene/text_layout.h"
 #include "render/stage/message_positions.h"
-#include "render/stage_scene.h"
-#include "render/text_layout.h"
+#include "render/stage/stage_scene.h"
 #include "tests/render/worlds.h"
 
 namespace render {

@@ -8,8 +8,8 @@
 #include <tuple>
 #include <vector>
 
-#include "render/stage_scene.h"
-#include "render/text_layout.h"
+#include "render/scene/text_layout.h"
+#include "render/stage/stage_scene.h"
 #include "tests/render/worlds.h"
 
 namespace render {

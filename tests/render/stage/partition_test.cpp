@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "render/stage_scene.h"
-#include "render/text_layout.h"
+#include "render/scene/text_layout.h"
+#include "render/stage/stage_scene.h"
 #include "tests/picture/scene_checks.h"
 #include "tests/render/worlds.h"
 

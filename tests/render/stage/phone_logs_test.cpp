@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "render/stage_scene.h"
+#include "render/stage/stage_scene.h"
 #include "tests/picture/scene_checks.h"
 #include "tests/render/worlds.h"
 

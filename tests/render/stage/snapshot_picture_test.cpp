@@ -5,7 +5,7 @@
 #include <set>
 #include <string_view>
 
-#include "render/stage_scene.h"
+#include "render/stage/stage_scene.h"
 #include "tests/render/worlds.h"
 
 namespace render {

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "render/timeline_scene.h"
+#include "render/timeline/timeline_scene.h"
 #include "tests/picture/scene_checks.h"
 #include "tests/render/worlds.h"
 

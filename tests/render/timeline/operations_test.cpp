@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <string>
 
-#include "render/timeline_scene.h"
+#include "render/timeline/timeline_scene.h"
 #include "tests/render/worlds.h"
 
 namespace render {

@@ -12,7 +12,7 @@
 #include "app/framework/ui/widgets.h"
 #include "app/play/session/cluster_form.h"
 #include "app/play/text/unusual_settings_text.h"
-#include "render/format.h"
+#include "render/scene/format.h"
 
 namespace app {
 namespace {

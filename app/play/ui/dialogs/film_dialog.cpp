@@ -13,7 +13,7 @@
 #include "app/framework/ui/widgets.h"
 #include "app/play/session/film_plan.h"
 #include "app/play/session/playback_speed.h"
-#include "render/format.h"
+#include "render/scene/format.h"
 
 namespace app {
 namespace {

@@ -14,7 +14,7 @@
 #include "app/framework/ui/widgets.h"
 #include "app/play/lesson/lesson_text.h"
 #include "app/play/ui/shared/shortcuts.h"
-#include "render/sentence.h"
+#include "render/scene/sentence.h"
 
 namespace app {
 namespace {

@@ -5,7 +5,7 @@
 #include "app/framework/action.h"
 #include "app/framework/ui/style.h"
 #include "app/play/ui/shared/run_context.h"
-#include "render/geometry.h"
+#include "render/scene/geometry.h"
 
 namespace app {
 

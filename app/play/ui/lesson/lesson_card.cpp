@@ -13,8 +13,8 @@
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
 #include "app/play/lesson/lesson_focus.h"
-#include "render/sentence.h"
-#include "render/text_layout.h"
+#include "render/scene/sentence.h"
+#include "render/scene/text_layout.h"
 #include "third_party/imgui/outlines.h"
 
 namespace app {

@@ -8,7 +8,7 @@
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/sentence_symbols.h"
 #include "app/framework/ui/widgets.h"
-#include "render/sentence.h"
+#include "render/scene/sentence.h"
 
 namespace app {
 namespace {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "app/framework/ui/rich_text.h"
-#include "render/draw.h"
+#include "render/scene/draw.h"
 #include "third_party/imgui/outlines.h"
 
 namespace app {

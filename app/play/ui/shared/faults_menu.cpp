@@ -13,7 +13,7 @@
 #include "app/play/text/cluster_text.h"
 #include "app/play/ui/shared/command_items.h"
 #include "raft/sim/cuts.h"
-#include "render/format.h"
+#include "render/scene/format.h"
 
 namespace app {
 namespace {

@@ -8,8 +8,8 @@
 #include "app/play/lesson/lesson_focus.h"
 #include "app/play/session/view_state.h"
 #include "raft/sim/time.h"
-#include "render/scene.h"
-#include "render/view.h"
+#include "render/scene/scene.h"
+#include "render/scene/view.h"
 
 namespace app {
 

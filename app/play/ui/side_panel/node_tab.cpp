@@ -15,8 +15,8 @@
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 #include "raft/sim/world.h"
-#include "render/format.h"
-#include "render/log_row.h"
+#include "render/logs/log_row.h"
+#include "render/scene/format.h"
 
 namespace app {
 namespace {

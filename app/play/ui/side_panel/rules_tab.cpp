@@ -15,10 +15,10 @@
 #include "app/play/ui/shared/fact_table.h"
 #include "app/play/ui/shared/scene_view.h"
 #include "raft/sim/capabilities.h"
-#include "render/format.h"
-#include "render/role_diagram.h"
-#include "render/scene.h"
-#include "render/theme.h"
+#include "render/figures/role_diagram.h"
+#include "render/scene/format.h"
+#include "render/scene/scene.h"
+#include "render/scene/theme.h"
 
 namespace app {
 namespace {

@@ -17,7 +17,7 @@
 #include "app/play/ui/shared/safety_summary.h"
 #include "app/play/ui/shared/scene_view.h"
 #include "raft/sim/capabilities.h"
-#include "render/quorum_picture.h"
+#include "render/figures/quorum_picture.h"
 
 namespace app {
 namespace {

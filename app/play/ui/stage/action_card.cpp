@@ -17,7 +17,7 @@
 #include "app/play/text/why_not_text.h"
 #include "app/play/ui/shared/command_items.h"
 #include "app/play/ui/shared/fact_table.h"
-#include "render/text_layout.h"
+#include "render/scene/text_layout.h"
 
 namespace app {
 namespace {

@@ -6,8 +6,8 @@
 #include "app/framework/action.h"
 #include "app/framework/ui/style.h"
 #include "app/play/ui/shared/run_context.h"
-#include "render/geometry.h"
-#include "render/scene.h"
+#include "render/scene/geometry.h"
+#include "render/scene/scene.h"
 
 namespace app {
 

@@ -8,8 +8,8 @@
 #include "app/play/ui/shared/fact_table.h"
 #include "app/play/ui/shared/scene_view.h"
 #include "app/play/ui/stage/stage.h"
-#include "render/scene.h"
-#include "render/stage_scene.h"
+#include "render/scene/scene.h"
+#include "render/stage/stage_scene.h"
 
 namespace app {
 namespace {

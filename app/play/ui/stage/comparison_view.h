@@ -10,7 +10,7 @@
 #include "app/play/panel_data/branch_data.h"
 #include "app/play/ui/shared/run_context.h"
 #include "app/play/ui/stage/stage.h"
-#include "render/scene.h"
+#include "render/scene/scene.h"
 #include "render/stage/node_layout.h"
 
 namespace app {

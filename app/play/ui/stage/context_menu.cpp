@@ -19,7 +19,7 @@
 #include "raft/core/reflection.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/world.h"
-#include "render/format.h"
+#include "render/scene/format.h"
 
 namespace app {
 namespace {

@@ -9,7 +9,7 @@
 
 #include "app/framework/ui/cards.h"
 #include "app/framework/ui/widgets.h"
-#include "render/draw.h"
+#include "render/scene/draw.h"
 
 namespace app {
 namespace {

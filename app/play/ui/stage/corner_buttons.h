@@ -5,7 +5,7 @@
 #include "app/framework/action.h"
 #include "app/framework/ui/style.h"
 #include "app/play/ui/shared/run_context.h"
-#include "render/scene.h"
+#include "render/scene/scene.h"
 #include "render/stage/node_layout.h"
 
 namespace app {

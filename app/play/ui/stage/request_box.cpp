@@ -15,7 +15,7 @@
 #include "app/play/ui/shared/labels.h"
 #include "app/play/ui/stage/stage_gesture.h"
 #include "raft/sim/world.h"
-#include "render/draw.h"
+#include "render/scene/draw.h"
 #include "third_party/imgui/outlines.h"
 
 namespace app {

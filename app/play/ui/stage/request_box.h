@@ -10,7 +10,7 @@
 #include "app/framework/ui/style.h"
 #include "app/play/session/request_form.h"
 #include "app/play/ui/shared/run_context.h"
-#include "render/scene.h"
+#include "render/scene/scene.h"
 
 namespace app {
 

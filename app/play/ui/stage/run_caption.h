@@ -4,7 +4,7 @@
 #include "app/framework/ui/style.h"
 #include "app/play/ui/shared/run_context.h"
 #include "app/play/ui/stage/stage_controls.h"
-#include "render/geometry.h"
+#include "render/scene/geometry.h"
 
 namespace app {
 

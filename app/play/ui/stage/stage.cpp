@@ -16,10 +16,10 @@
 #include "app/play/ui/stage/message_card_buttons.h"
 #include "app/play/ui/stage/request_box.h"
 #include "raft/sim/capabilities.h"
-#include "render/draw.h"
-#include "render/scene.h"
+#include "render/scene/draw.h"
+#include "render/scene/scene.h"
 #include "render/stage/message_text.h"
-#include "render/stage_scene.h"
+#include "render/stage/stage_scene.h"
 
 namespace app {
 namespace {

@@ -6,7 +6,7 @@
 #include "app/play/lesson/lesson_focus.h"
 #include "app/play/ui/shared/run_context.h"
 #include "app/play/ui/stage/stage_gesture.h"
-#include "render/scene.h"
+#include "render/scene/scene.h"
 #include "render/stage/node_layout.h"
 
 namespace app {

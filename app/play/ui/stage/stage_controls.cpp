@@ -9,7 +9,7 @@
 #include "app/framework/ui/rich_text.h"
 #include "app/play/ui/stage/stage_gesture.h"
 #include "raft/sim/capabilities.h"
-#include "render/draw.h"
+#include "render/scene/draw.h"
 
 namespace app {
 namespace {

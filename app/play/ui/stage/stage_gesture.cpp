@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "app/play/commands/cluster_commands.h"
-#include "render/draw.h"
+#include "render/scene/draw.h"
 #include "render/stage/gesture_picture.h"
 
 namespace app {

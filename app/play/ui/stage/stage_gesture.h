@@ -7,7 +7,7 @@
 #include "app/framework/action.h"
 #include "app/framework/ui/style.h"
 #include "raft/sim/world.h"
-#include "render/scene.h"
+#include "render/scene/scene.h"
 
 namespace app {
 

@@ -13,7 +13,7 @@
 #include "app/play/ui/shared/command_items.h"
 #include "app/play/ui/shared/context_menus.h"
 #include "app/play/ui/shared/scene_view.h"
-#include "render/branch_diagram.h"
+#include "render/timeline/branch_diagram.h"
 
 namespace app {
 namespace {

@@ -6,7 +6,7 @@
 
 #include "app/framework/ui/widgets.h"
 #include "app/play/ui/shared/scene_view.h"
-#include "render/overview_strip.h"
+#include "render/timeline/overview_strip.h"
 
 namespace app {
 namespace {

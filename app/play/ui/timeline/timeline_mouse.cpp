@@ -6,8 +6,8 @@
 
 #include "app/framework/ui/widgets.h"
 #include "app/play/ui/shared/scene_view.h"
-#include "render/scene.h"
-#include "render/timeline_scene.h"
+#include "render/scene/scene.h"
+#include "render/timeline/timeline_scene.h"
 
 namespace app {
 namespace {

@@ -9,7 +9,7 @@
 #include "app/framework/action.h"
 #include "app/play/panel_data/timeline_card_data.h"
 #include "app/play/ui/shared/run_context.h"
-#include "render/scene.h"
+#include "render/scene/scene.h"
 #include "render/timeline/canvas.h"
 #include "render/timeline/highlights.h"
 

@@ -12,7 +12,7 @@
 #include "app/play/ui/shared/fact_table.h"
 #include "app/play/ui/shared/scene_view.h"
 #include "raft/core/join.h"
-#include "render/timeline_scene.h"
+#include "render/timeline/timeline_scene.h"
 
 namespace app {
 namespace {

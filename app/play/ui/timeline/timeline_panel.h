@@ -8,7 +8,7 @@
 #include "app/play/session/view_state.h"
 #include "app/play/ui/shared/run_context.h"
 #include "app/play/ui/timeline/timeline_mouse.h"
-#include "render/geometry.h"
+#include "render/scene/geometry.h"
 
 namespace app {
 

@@ -13,7 +13,7 @@
 
 #include "app/play/lesson/lesson_focus.h"
 #include "raft/sim/logs.h"
-#include "render/format.h"
+#include "render/scene/format.h"
 #include "tests/app/interface.h"
 
 namespace {

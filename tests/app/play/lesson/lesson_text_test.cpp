@@ -10,7 +10,7 @@
 #include "app/framework/user_json.h"
 #include "app/play/files/open_document.h"
 #include "raft/lesson/lesson.h"
-#include "render/text_layout.h"
+#include "render/scene/text_layout.h"
 #include "tests/app/interface.h"
 #include "third_party/fonts/fonts.h"
 

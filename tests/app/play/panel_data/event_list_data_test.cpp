@@ -9,7 +9,7 @@
 #include "app/play/panel_data/event_list_data.h"
 #include "raft/sim/logs.h"
 #include "raft/sim/situations.h"
-#include "render/mentions.h"
+#include "render/scene/mentions.h"
 #include "tests/app/interface.h"
 #include "tests/sim/random_scenario.h"
 

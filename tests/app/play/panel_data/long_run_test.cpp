@@ -4,7 +4,7 @@
 #include "app/play/text/event_list_text.h"
 #include "raft/core/replication.h"
 #include "raft/history/run.h"
-#include "render/burst_filter.h"
+#include "render/scene/burst_filter.h"
 #include "render/stage/message_positions.h"
 #include "tests/app/interface.h"
 #include "tests/why/causes/causes_of.h"

@@ -9,7 +9,7 @@
 #include "app/play/text/event_list_text.h"
 #include "app/play/text/violation_labels.h"
 #include "raft/sim/lease.h"
-#include "render/stage_scene.h"
+#include "render/stage/stage_scene.h"
 #include "tests/app/interface.h"
 
 namespace {

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "app/play/commands/cluster_commands.h"
-#include "render/timeline_scene.h"
+#include "render/timeline/timeline_scene.h"
 #include "tests/app/interface.h"
 
 namespace {

@@ -6,7 +6,7 @@
 #include "app/cli/why_report.h"
 #include "app/play/lesson/run_as_lesson.h"
 #include "app/play/text/spoken_text.h"
-#include "render/picture.h"
+#include "render/figures/picture.h"
 #include "tests/app/interface.h"
 #include "tests/sim/varied_run.h"
 

@@ -9,9 +9,9 @@
 #include "app/play/text/node_text.h"
 #include "app/play/text/spoken_text.h"
 #include "app/play/text/violation_labels.h"
-#include "render/format.h"
-#include "render/role_diagram.h"
-#include "render/stage_scene.h"
+#include "render/figures/role_diagram.h"
+#include "render/scene/format.h"
+#include "render/stage/stage_scene.h"
 #include "tests/app/statements/flaw_effects.h"
 #include "tests/app/statements/panels/seen.h"
 

@@ -3,7 +3,7 @@
 #include <array>
 #include <cstddef>
 
-#include "render/theme.h"
+#include "render/scene/theme.h"
 
 namespace app_tests::statements::panels {
 

@@ -14,9 +14,9 @@
 #include "app/framework/text/short_text.h"
 #include "app/play/text/target_facts.h"
 #include "raft/sim/logs.h"
-#include "render/format.h"
-#include "render/scene.h"
-#include "render/view.h"
+#include "render/scene/format.h"
+#include "render/scene/scene.h"
+#include "render/scene/view.h"
 #include "tests/app/statements/statement.h"
 
 namespace app_tests::statements::panels {

@@ -6,9 +6,9 @@
 #include "raft/sim/cuts.h"
 #include "raft/sim/input_group.h"
 #include "raft/sim/situations.h"
-#include "render/timeline.h"
 #include "render/timeline/input_labels.h"
-#include "render/timeline_scene.h"
+#include "render/timeline/timeline.h"
+#include "render/timeline/timeline_scene.h"
 #include "tests/app/statements/panels/seen.h"
 
 namespace app_tests::statements::panels {

@@ -6,7 +6,7 @@
 #include "app/framework/ui/style.h"
 #include "app/play/ui/side_panel/node_tab.h"
 #include "raft/sim/world.h"
-#include "render/format.h"
+#include "render/scene/format.h"
 #include "tests/app/interface.h"
 
 namespace {

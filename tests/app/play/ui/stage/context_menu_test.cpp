@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "app/play/commands/cluster_commands.h"
-#include "render/draw.h"
+#include "render/scene/draw.h"
 #include "tests/app/interface.h"
 
 namespace {

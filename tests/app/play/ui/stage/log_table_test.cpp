@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <optional>
 
-#include "render/text_layout.h"
+#include "render/scene/text_layout.h"
 #include "tests/app/interface.h"
 #include "tests/picture/scene_checks.h"
 

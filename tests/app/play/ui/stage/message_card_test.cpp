@@ -6,7 +6,7 @@
 #include <stdexcept>
 
 #include "raft/file/import/trace_json.h"
-#include "render/text_layout.h"
+#include "render/scene/text_layout.h"
 #include "tests/app/interface.h"
 
 namespace message_card_test {

@@ -7,7 +7,7 @@
 #include <map>
 
 #include "app/play/files/open_document.h"
-#include "render/draw.h"
+#include "render/scene/draw.h"
 #include "tests/app/interface.h"
 #include "tests/app/practice/practice_helpers.h"
 #include "tests/sim/varied_run.h"

@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "app/play/ui/timeline/overview_bar.h"
-#include "render/overview_strip.h"
+#include "render/timeline/overview_strip.h"
 #include "tests/app/interface.h"
 
 namespace {

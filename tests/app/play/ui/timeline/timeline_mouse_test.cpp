@@ -5,7 +5,7 @@
 #include <functional>
 
 #include "app/play/ui/timeline/timeline_mouse.h"
-#include "render/timeline_scene.h"
+#include "render/timeline/timeline_scene.h"
 #include "tests/app/interface.h"
 
 namespace {
