@@ -14,6 +14,9 @@ import sys
 ENGINE = ["raft/core", "raft/step_check", "raft/sim"]
 FILE = ["raft/file/text", "raft/file/scenario", "raft/file/import", "raft/file/export"]
 WHY = ["raft/why", "raft/why/causes", "raft/why/safety", "raft/why/story", "raft/why/answers", "raft/why/what_if"]
+# These build scenes. They do without render/paint, and so without Dear ImGui.
+RENDER = ["render/scene", "render/logs", "render/stage", "render/timeline", "render/figures"]
+BELOW_RENDER = ["raft/core", "raft/sim", "raft/history", "third_party/fonts"]
 MAY_INCLUDE = {
     **{folder: ENGINE[:position] for position, folder in enumerate(ENGINE)},
     **{folder: ["raft/core", "raft/sim", *FILE[:position]] for position, folder in enumerate(FILE)},
@@ -25,8 +28,8 @@ MAY_INCLUDE = {
     "raft/explore": ["raft/core", "raft/sim", "raft/check", "raft/history", "raft/why", "raft/file", "raft/lesson"],
     "raft/practice": ["raft/core", "raft/sim", "raft/check", "raft/history", "raft/file", "raft/lesson", "raft/explore"],
     "raft/raftarium": ["raft/core", "raft/sim", "raft/check", "raft/file", "raft/explore", "raftarium"],
-    "render": ["raft/core", "raft/sim", "raft/history", "third_party/fonts"],
-    "render/paint": ["raft/core", "raft/sim", "raft/history", "render", "third_party/fonts", "third_party/imgui"],
+    **{folder: [*BELOW_RENDER, *RENDER[:position]] for position, folder in enumerate(RENDER)},
+    "render/paint": [*BELOW_RENDER, "render/scene", "third_party/imgui"],
 }
 # The folders of app/ as in the table of docs/architecture.md, and the others of them that each may include.
 BASE = ["app/system", "app/framework", "app/play"]
@@ -107,7 +110,7 @@ def problem_of_include(path, bracket, header):
     """What is wrong with an include in the file `path`, or None."""
     folder = folder_of(path)
     if folder is None:
-        return None
+        return None if path == "app/main.cpp" else "move this file into a folder that docs/architecture.md lists"
     if bracket == "<" and header in ONLY_IN_APP and not is_in(path, ["app"]):
         return f"only app/ may include <{header}>"
     users = LIBRARIES.get(header) or LIBRARIES.get(header.split("/")[0])
