@@ -384,7 +384,7 @@ using SettingsAction = std::variant<SwitchLanguage, SwitchTheme, TextLarger, Tex
 
 // --- File actions, handled by Program ---
 
-struct OpenScenario { // Opens a file of any type.
+struct OpenFile { // Opens a file of any type.
     std::string path;
 };
 struct OpenLesson { // Opens a lesson or another item of the course. A lesson resumes, or begins at the chapter.
@@ -421,9 +421,9 @@ struct OpenPastedText { // Opens a text that is not a link.
 struct ShareText { // Offers a link that carries this file. Requires WindowContext::can_share.
     std::string text;
 };
-struct ShareRun {};    // Copies a link to the current view.
+struct ShareView {};   // Copies a link to the current view.
 struct CopyRun {};     // Copies the run as text, with all its branches.
-struct PasteRun {};    // Also accepts a lesson, a link or another program's log.
+struct Paste {};       // Opens what the clipboard holds: a run, a lesson, a link or another program's log.
 struct ExportPicture { // .png or .svg
     std::string path;
     bool timeline = true;
@@ -482,7 +482,7 @@ struct CancelSearch {};
 struct ReadLesson {}; // Opens or saves the reading page of the lesson.
 
 using FileAction =
-    std::variant<OpenScenario, OpenLesson, OpenDropped, Save, SaveScenario, OpenLink, ShareRun, CopyRun, PasteRun,
+    std::variant<OpenFile, OpenLesson, OpenDropped, Save, SaveScenario, OpenLink, ShareView, CopyRun, Paste,
                  ExportPicture, RecordFilm, StopFilm, FileDialogAnswer, ContinueLastRun, ContinueEarlierRun,
                  CreateCluster, ReplayWithRuleToggled, ReplayWithFlaws, ShowWhatBreaks, CancelSearch, PlayOn, WatchRun,
                  WatchLesson, OfferTextFile, SaveTextFile, ReadLesson, OpenPastedText, ShareText, OpenPausedRun,

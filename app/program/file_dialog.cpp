@@ -48,7 +48,7 @@ const FileDialogLabels* file_dialog_labels(Dialog dialog) {
 }
 
 Action action_of(Dialog dialog, const std::string& path) {
-    if (dialog == Dialog::Open) return OpenScenario{path};
+    if (dialog == Dialog::Open) return OpenFile{path};
     if (dialog == Dialog::SaveText) return SaveTextFile{path};
     if (dialog == Dialog::Save) return SaveScenario{path};
     return ExportPicture{.path = path, .timeline = dialog == Dialog::Export};

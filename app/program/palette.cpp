@@ -30,7 +30,7 @@ void add_commands(const Style& style, const MenuContext& context, std::vector<Pa
     state.digit = 1; // commands of the keys 1 … 9 act as if 1 was pressed
     for (const CommandInfo& command : all_commands()) {
         const std::string key(command.menu.empty() ? command.help : command.menu);
-        const bool is_unavailable = command.command == Command::ShareRun && !context.window.can_share;
+        const bool is_unavailable = command.command == Command::ShareView && !context.window.can_share;
         const bool repeats_last_entry = key == entries.back().id;
         if (key.empty() || is_unavailable || repeats_last_entry || command.command == Command::Palette) continue;
         entries.push_back({.id = key,

@@ -28,7 +28,7 @@ double relative_timeout(const sim::World& world) {
 
 void Program::handle(const FileAction& action) {
     std::visit(raft::Overloaded{
-                   [&](const OpenScenario& file) { open_dropped({file.path}); },
+                   [&](const OpenFile& file) { open_dropped({file.path}); },
                    [&](const OpenLesson& file) { open_path(file.path, file.chapter); },
                    [&](const OpenDropped& files) { open_dropped(files.paths); },
                    [&](const Save&) { save(); },
@@ -42,7 +42,7 @@ void Program::handle(const FileAction& action) {
                    [&](const WatchRun& run) { watch(run); },
                    [&](const WatchLesson& shown) { open_lesson(shown.lesson, "", 0); },
                    [&](const OpenLink& link) { open_link(link.text); },
-                   [&](ShareRun) {
+                   [&](ShareView) {
                        if (share_) share_(link());
                    },
                    [&](const ShareText& file) { share_({.run = file.text}); },
@@ -53,7 +53,7 @@ void Program::handle(const FileAction& action) {
                        document().play_faster(std::max(1.0, relative_timeout(session().world())));
                    },
                    [&](CopyRun) { copy_run(); },
-                   [&](PasteRun) { paste_run(); },
+                   [&](Paste) { paste_run(); },
                    [&](const ExportPicture& picture) { export_picture(picture); },
                    [&](const RecordFilm& film) { record(film); },
                    [&](StopFilm) { film_.reset(); },

@@ -44,13 +44,13 @@ void view_items(const Style& style, const MenuContext& context, Actions& actions
 void file_items(const Style& style, const MenuContext& context, Actions& actions) {
     command_item(style, context.commands, Command::Open, actions);
     recent_submenu(style, context.window.recent_files, play_state(context.workspace).autosave.earlier(), actions);
-    for (const Command command : {Command::Save, Command::SaveAs, Command::SaveLesson, Command::SaveWebPage,
-                                  Command::CopyRun, Command::PasteRun})
+    for (const Command command :
+         {Command::Save, Command::SaveAs, Command::SaveLesson, Command::SaveWebPage, Command::CopyRun, Command::Paste})
         command_item(style, context.commands, command, actions);
 }
 
 void share_items(const Style& style, const MenuContext& context, Actions& actions) {
-    if (context.window.can_share) command_item(style, context.commands, Command::ShareRun, actions);
+    if (context.window.can_share) command_item(style, context.commands, Command::ShareView, actions);
     for (const Command command : {Command::Export, Command::ExportStage, Command::Film})
         command_item(style, context.commands, command, actions);
 }

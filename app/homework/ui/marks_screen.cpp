@@ -192,7 +192,7 @@ bool MarksScreen::handle(const Action& action, Actions& consequences) {
 
 // Returns false if the action opens nothing that belongs on this screen.
 bool MarksScreen::take_files(const Action& action, Actions& consequences) {
-    if (const auto* file = action.get_if<OpenScenario>()) return take_paths({file->path}, consequences);
+    if (const auto* file = action.get_if<OpenFile>()) return take_paths({file->path}, consequences);
     if (const auto* files = action.get_if<OpenDropped>()) return take_paths(files->paths, consequences);
     if (const auto* open = action.get_if<OpenAssignment>()) {
         take_assignment(open->assignment, consequences);
@@ -288,7 +288,7 @@ void MarksScreen::draw_buttons(const PageContext& context) const {
         pop_popup_style();
     }
     action_button(context, {.key = "marks.add", .is_primary = !has_marks}, ShowDialog{Dialog::Open});
-    action_button(context, {"marks.paste"}, PasteRun{});
+    action_button(context, {"marks.paste"}, Paste{});
     action_button(context, {.key = "marks.edit", .is_enabled = marking().assignment() != nullptr},
                   EditMarkedAssignment{});
     action_button(context, {.key = "marks.clear", .is_enabled = can_clear}, ClearHandIns{});

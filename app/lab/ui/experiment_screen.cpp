@@ -309,7 +309,7 @@ void ExperimentScreen::draw_save_buttons(const Style& style, const WindowContext
     if (!context.can_share && item_ == nullptr) return; // only a browser can pack a file into a link
     continue_row(style, style.text("lab.link"));
     if (ImGui::Button(style.imgui_label("lab.link", "link").c_str()))
-        actions.push_back(context.can_share ? Action(ShareRun{}) : CopyLink{});
+        actions.push_back(context.can_share ? Action(ShareView{}) : CopyLink{});
 }
 
 void ExperimentScreen::draw_confidence(const Style& style) const {

@@ -199,7 +199,7 @@ EMSCRIPTEN_KEEPALIVE void raftarium_paste(Page* page, const char* text) {
 // Opens the text that the page has read from the clipboard.
 EMSCRIPTEN_KEEPALIVE void raftarium_open_copied(Page* page, const char* text) {
     app::script::set_pasted_text(text);
-    page->program().apply(app::PasteRun{});
+    page->program().apply(app::Paste{});
     page->wake();
 }
 
@@ -279,7 +279,7 @@ EMSCRIPTEN_KEEPALIVE void raftarium_not_read(Page* page, const char* name) {
 }
 
 EMSCRIPTEN_KEEPALIVE void raftarium_share_run(Page* page) {
-    page->program().apply(app::ShareRun{});
+    page->program().apply(app::ShareView{});
 }
 
 EMSCRIPTEN_KEEPALIVE void raftarium_blank_page_fetched(Page* page) {

@@ -394,7 +394,7 @@ constexpr auto kCommands = std::to_array<CommandInfo>({
     {Command::SaveAs, {"Ctrl Shift S"}, "keys.save_as", "menu.save_as", open_or_close<Dialog::Save>},
     {Command::SaveLesson, {"Shift B"}, "keys.save_lesson", "menu.save_lesson", save_as_lesson, ChangesCluster},
     {Command::CopyRun, {"Ctrl C"}, "keys.copy", "menu.copy_run", always<CopyRun>},
-    {Command::PasteRun, {"Ctrl V"}, "keys.paste", "menu.paste_run", always<PasteRun>, WorksOnPages},
+    {Command::Paste, {"Ctrl V"}, "keys.paste", "menu.paste_run", always<Paste>, WorksOnPages},
     {Command::Export, {"Ctrl E"}, "keys.export", "menu.export", open_or_close<Dialog::Export>, WorksOnPictures},
     {Command::Palette, {"Ctrl K"}, "keys.palette", "menu.palette", open_or_close<Dialog::Palette>, WorksInHelp},
     {Command::Back, {"Alt ←"}, "keys.back", "", always<GoBack>, WorksOnPages},
@@ -432,7 +432,7 @@ constexpr auto kCommands = std::to_array<CommandInfo>({
     // Not in the help.
     {Command::Escape, {"Esc"}, "", "", escape, WorksInHelp | WorksInDialogs},
     {Command::SelectAll, {}, "", "menu.select_all", select_all},
-    {Command::ShareRun, {}, "", "menu.share", always<ShareRun>, WorksOnPages},
+    {Command::ShareView, {}, "", "menu.share", always<ShareView>, WorksOnPages},
     {Command::SaveWebPage, {}, "", "menu.web_page", always<SaveWebPage>},
     {Command::PointerHalo, {}, "", "menu.pointer_halo", always<TogglePointerHalo>, WorksOnPages},
     {Command::PressedKeys, {}, "", "menu.pressed_keys", always<TogglePressedKeys>, WorksOnPages},

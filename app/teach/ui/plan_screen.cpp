@@ -128,7 +128,7 @@ void PlanScreen::draw_timetable(const PageContext& context) const {
 
     section_heading(style, style.text("lecture.share"));
     action_button(context, {.key = "menu.web_page", .begins_row = true}, SaveWebPage{});
-    if (context.window.can_share) action_button(context, {"menu.share"}, ShareRun{});
+    if (context.window.can_share) action_button(context, {"menu.share"}, ShareView{});
     action_button(context, {"storage.save"}, Save{});
 }
 

@@ -176,7 +176,7 @@ TEST(Course, lists_a_teachers_lesson_under_its_topic_from_then_on) {
     {
         Interface ui({.folder = folder.path(), .page = "place=learn"});
         EXPECT_FALSE(ui.exists("topic.own"));
-        ui.apply(app::OpenScenario{path});
+        ui.apply(app::OpenFile{path});
     }
     Interface ui({.folder = folder.path(), .page = "place=learn"});
     for (const char* page : {"topic.own", "topic.safety", "place_teach"}) {

@@ -153,7 +153,7 @@ TEST(ShareLink, damaged_link_opens_or_is_rejected) {
 TEST(ShareLink, pasted_link_opens_the_run_at_its_time) {
     Interface ui;
     ImGui::SetClipboardText(link_to_a_run().c_str());
-    ui.apply(app::PasteRun{});
+    ui.apply(app::Paste{});
     ui.run_frames(2);
     EXPECT_EQ(app_tests::inputs_of(ui.session()), (std::vector<sim::TimedInput>{{400 * kMs, sim::Kill{1}}}));
     EXPECT_EQ(ui.session().now(), 450 * kMs);
@@ -165,7 +165,7 @@ TEST(ShareLink, broken_link_changes_nothing) {
     ui.pause_at(300 * kMs);
     const auto identity = ui.session().identity();
     ImGui::SetClipboardText("https://example.org/#run=eJx");
-    ui.apply(app::PasteRun{});
+    ui.apply(app::Paste{});
     EXPECT_EQ(ui.session().identity(), identity);
     EXPECT_EQ(ui.view_state().notice->key, "error.link");
 }

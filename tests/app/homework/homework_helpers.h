@@ -19,7 +19,7 @@ inline practice::Assignment assignment_in(const std::filesystem::path& path) {
 
 inline void open_as_file(Interface& ui, const std::string& name, const std::string& text) {
     app::write_whole_file((ui.folder() / name).string(), text);
-    ui.apply(app::OpenScenario{(ui.folder() / name).string()});
+    ui.apply(app::OpenFile{(ui.folder() / name).string()});
 }
 
 inline void sign_in(Interface& ui, std::string_view name) {

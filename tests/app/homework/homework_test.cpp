@@ -43,7 +43,7 @@ TEST(Homework, goes_from_the_teacher_to_three_students_and_back) {
     const std::array names{"=1+1", "007", "学生"};
     for (std::size_t solved_tasks = 0; solved_tasks < names.size(); ++solved_tasks) {
         Interface student;
-        student.apply(app::OpenScenario{(folder.path() / "students.json").string()});
+        student.apply(app::OpenFile{(folder.path() / "students.json").string()});
         EXPECT_FALSE(student.exists("task_safe-with-conflicts"));
         sign_in(student, names[solved_tasks]);
         student.click("task_elect-a-leader");
@@ -115,7 +115,7 @@ TEST(Homework, a_task_added_after_older_hand_ins_is_reported_and_undo_brings_bac
     Interface ui;
     ui.apply(app::OpenDropped{{stored_file("code-challenge/assignment.json"), stored_file("code-challenge/hand-ins")}});
     ui.choose({"marks.edit", "add_safe"});
-    ui.apply(app::OpenScenario{stored_file("code-challenge/assignment.json")});
+    ui.apply(app::OpenFile{stored_file("code-challenge/assignment.json")});
     ui.choose({"menu.undo", "teacher.to_marks"});
     EXPECT_THAT(totals_of(ui), testing::ElementsAre(std::nullopt));
     ui.choose({"marks.edit", "menu.undo", "teacher.to_marks"});
@@ -169,7 +169,7 @@ TEST(Homework, keeps_its_hand_ins_when_the_editor_changes_title_order_and_points
 
 TEST(Homework, takes_the_teachers_own_challenge_and_gets_another_id_when_reused) {
     Interface ui;
-    ui.apply(app::OpenScenario{teacher_copy()});
+    ui.apply(app::OpenFile{teacher_copy()});
     ui.click("teacher.copy");
     ui.choose({"place_teach", "teacher.challenge"});
     wait_until_idle(ui);
@@ -190,7 +190,7 @@ TEST(Homework, a_mark_leads_to_the_answer_and_its_reason_or_to_the_run) {
     const practice::Quiz quiz = practice::quizzes_of(assignment, assignment.exercises[3], "Student 1").front();
     const render::Catalog& catalog = languages().get("en").catalog;
     Interface ui;
-    ui.apply(app::OpenScenario{teacher_copy()});
+    ui.apply(app::OpenFile{teacher_copy()});
     open_as_file(ui, "a.txt", practice::write_hand_in(hand_in));
     wait_until_idle(ui);
     ui.click("row0_3");
@@ -271,9 +271,9 @@ TEST(Homework, resumes_from_a_hand_in_on_another_computer_and_shows_no_points) {
 TEST(Homework, can_be_edited_and_marked_with_a_finger) {
     constexpr float kFingerPixels = 44;
     Interface ui(phone());
-    ui.apply(app::OpenScenario{teacher_copy()});
+    ui.apply(app::OpenFile{teacher_copy()});
     EXPECT_THAT(ui.controls_smaller_than(kFingerPixels), testing::IsEmpty());
-    ui.apply(app::OpenScenario{stored_file("assignment-id/hand-ins")});
+    ui.apply(app::OpenFile{stored_file("assignment-id/hand-ins")});
     wait_until_idle(ui);
     EXPECT_THAT(ui.controls_smaller_than(kFingerPixels), testing::IsEmpty());
     ui.apply(app::ReviewWork{{}, 0, 3});

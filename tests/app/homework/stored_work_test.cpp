@@ -167,7 +167,7 @@ TEST(StoredWork, the_screen_warns_and_offers_a_file_for_as_long_as_answers_canno
     save_as(ui, "storage.save", folder.path() / "answers.txt");
     Interface elsewhere;
     begin_homework(elsewhere);
-    elsewhere.apply(app::OpenScenario{(folder.path() / "answers.txt").string()});
+    elsewhere.apply(app::OpenFile{(folder.path() / "answers.txt").string()});
     EXPECT_THAT(open_answers(elsewhere), ElementsAre(Key("safe")));
 
     ui.run_frames();
@@ -235,7 +235,7 @@ TEST(StoredWork, a_choice_among_resubmissions_survives_a_crash) {
     std::optional<Interface> ui;
     const auto totals_after_launch = [&](const std::string& name, const std::string& hand_ins) {
         ui.emplace(window_in(folder));
-        ui->apply(app::OpenScenario{teacher_copy()});
+        ui->apply(app::OpenFile{teacher_copy()});
         open_as_file(*ui, name, hand_ins);
         return totals_of(*ui);
     };

@@ -27,7 +27,7 @@ TEST(StudentCopy, gives_a_hand_in_whose_line_the_teachers_copy_marks) {
     const practice::Assignment original = assignment_in(stored_file("students-copy/teacher.json"));
     for (const auto& [line, hundredths] : {std::pair("line 1", 0), {"line 2", 100}, {"line 3", 100}}) {
         Interface ui;
-        ui.apply(app::OpenScenario{stored_file("students-copy/students.json")});
+        ui.apply(app::OpenFile{stored_file("students-copy/students.json")});
         sign_in(ui, "Ann");
         app::AssignmentWork work = screen_as<app::AssignmentScreen>(ui).work();
         app::ChallengePlayer player = work.resume_challenge(0);

@@ -136,7 +136,7 @@ TEST(NewChallenge, begins_at_the_present_moment_and_has_a_par) {
     ASSERT_EQ(screen_as<app::NewChallengeScreen>(ui).maker().status(), app::ChallengeMaker::Status::Ready)
         << screen_as<app::NewChallengeScreen>(ui).maker().lesson_text();
     save_as(ui, "teacher.save", ui.folder() / "mine.json");
-    ui.apply(app::OpenScenario{(ui.folder() / "mine.json").string()});
+    ui.apply(app::OpenFile{(ui.folder() / "mine.json").string()});
     const practice::Attempt& attempt = challenge_of(ui).attempt();
     for (raft::NodeId node = 0; node < moment.node_count(); ++node) {
         EXPECT_EQ(attempt.world().servers[node].up, moment.servers[node].up);

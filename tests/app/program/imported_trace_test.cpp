@@ -38,7 +38,7 @@ std::vector<app::Sentence> sentences_at(app::Session& session, sim::Time at, std
 
 TEST(ImportedTraceWindow, opens_and_plays_to_its_end) {
     Interface ui;
-    ui.apply(app::OpenScenario{trace_file()});
+    ui.apply(app::OpenFile{trace_file()});
     ASSERT_TRUE(ui.world().config.imported);
     EXPECT_TRUE(ui.session().playing());
     EXPECT_EQ(ui.session().name(), "etcd raft 3.4: partition and heal");
@@ -70,7 +70,7 @@ TEST(ImportedTraceWindow, log_opens_paused_with_its_whole_timeline_in_view) {
 
 TEST(ImportedTraceWindow, shows_the_notes_and_names_of_converted_logs) {
     Interface ui;
-    ui.apply(app::OpenScenario{(tests::source_folder() / "tests/file/traces/etcd-json").string()});
+    ui.apply(app::OpenFile{(tests::source_folder() / "tests/file/traces/etcd-json").string()});
     ui.pause_at(6000 * kMs);
     render::View view;
     view.theme = &render::light_theme();

@@ -177,7 +177,7 @@ TEST(Palette, lists_every_command_and_flaw_and_runs_a_command_from_a_page) {
     search_palette(ui, "");
     for (const app::CommandInfo& command : app::all_commands()) {
         // Escape has no name, only a web page shares links, and the palette does not list itself.
-        const bool is_listed = command.command != app::Command::Escape && command.command != app::Command::ShareRun &&
+        const bool is_listed = command.command != app::Command::Escape && command.command != app::Command::ShareView &&
                                command.command != app::Command::Palette;
         EXPECT_EQ(ui.exists("found_" + std::string(command.menu.empty() ? command.help : command.menu)), is_listed)
             << command.help;

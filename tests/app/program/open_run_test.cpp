@@ -32,7 +32,7 @@ TEST(SavedRun, opens_at_the_saved_time_with_the_known_history) {
     const std::string path = (ui.folder() / "run.json").string();
     ui.apply(app::SaveScenario{path});
     ui.apply(app::CreateCluster{});
-    ui.apply(app::OpenScenario{path});
+    ui.apply(app::OpenFile{path});
     EXPECT_EQ(ui.session().now(), 700 * kMs);
     EXPECT_GE(ui.session().history().known_until(), 900 * kMs);
     EXPECT_FALSE(ui.session().playing());
@@ -41,7 +41,7 @@ TEST(SavedRun, opens_at_the_saved_time_with_the_known_history) {
 // A scenario without a saved time starts from the beginning.
 TEST(SavedRun, scenario_without_a_saved_time_starts_playing) {
     Interface ui;
-    ui.apply(app::OpenScenario{(app_tests::assets() / "scenarios" / "story.json").string()});
+    ui.apply(app::OpenFile{(app_tests::assets() / "scenarios" / "story.json").string()});
     EXPECT_LT(ui.session().now(), 100 * kMs);
     EXPECT_TRUE(ui.session().playing());
 }

@@ -61,7 +61,7 @@ TEST(AutosaveFile, starts_over_when_a_scenario_is_opened) {
     ui.pause_at(600 * kMs);
     ui.type("1");
     ui.key(ImGuiKey_K);
-    ui.program().apply(app::OpenScenario{app_tests::assets() / "scenarios" / "story.json"});
+    ui.program().apply(app::OpenFile{app_tests::assets() / "scenarios" / "story.json"});
     ui.pause_at(100 * kMs);
     ui.type("2");
     ui.key(ImGuiKey_K);
@@ -179,7 +179,7 @@ TEST(AutosaveFile, run_replaced_by_another_can_be_continued_without_a_restart) {
     ui.pause_at(900 * kMs);
     const auto inputs = app_tests::inputs_of(ui.session());
     EXPECT_TRUE(ui.program().autosave().earlier().empty()) << "the current run is not listed";
-    ui.program().apply(app::OpenScenario{app_tests::assets() / "scenarios" / "story.json"});
+    ui.program().apply(app::OpenFile{app_tests::assets() / "scenarios" / "story.json"});
     ASSERT_EQ(ui.program().autosave().earlier().size(), 1U);
     ui.program().apply(app::ContinueEarlierRun{ui.program().autosave().earlier()[0].path});
     EXPECT_EQ(app_tests::inputs_of(ui.session()), inputs);
@@ -252,7 +252,7 @@ TEST(AutosaveFile, continued_run_has_its_scenario_title_in_every_language) {
     std::string title;
     {
         Interface ui({.scenario = {}, .folder = folder.path()});
-        ui.program().apply(app::OpenScenario{story.string()});
+        ui.program().apply(app::OpenFile{story.string()});
         title = ui.program().window_title();
         ui.program().apply(app::ApplyInputs{sim::Kill{0}});
     }

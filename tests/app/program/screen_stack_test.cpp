@@ -22,7 +22,7 @@ void begin_homework(Interface& ui, const std::string& folder, std::string_view s
 
 void mark_stored_class(Interface& ui, const std::string& folder) {
     ui.apply(app::ShowPlace{"teach"});
-    ui.apply(app::OpenScenario{homework_file(folder, "assignment.json")});
+    ui.apply(app::OpenFile{homework_file(folder, "assignment.json")});
     ui.choose({"place_teach", "teacher.mark"});
     ui.apply(app::OpenDropped{{homework_file(folder, "hand-ins")}});
     wait_until_idle(ui);
@@ -209,7 +209,7 @@ TEST(GoingBack, finds_the_task_after_a_backup_was_opened_but_not_after_another_s
     begin_homework(ui, "assignment-id", "Student 1");
     ImGui::SetClipboardText(screen_as<app::AssignmentScreen>(ui).work().hand_in_file("en").text.c_str());
     ui.click("task_possible");
-    ui.apply(app::PasteRun{});
+    ui.apply(app::Paste{});
     ui.click("back");
     EXPECT_TRUE(is_on<app::QuestionScreen>(ui));
     begin_homework(ui, "practice", "Student 2");

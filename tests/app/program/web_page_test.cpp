@@ -20,7 +20,7 @@ void save_and_open_web_page(Interface& ui) {
     ASSERT_EQ(ui.view_state().dialog, app::Dialog::SaveText);
     ui.apply(app::SaveTextFile{path});
     ui.apply(app::OpenLink{"#scenario=story"});
-    ui.apply(app::OpenScenario{path});
+    ui.apply(app::OpenFile{path});
 }
 
 TEST(WebPage, carries_a_run_a_lesson_or_the_students_copy) {
@@ -42,7 +42,7 @@ TEST(WebPage, carries_a_run_a_lesson_or_the_students_copy) {
     save_and_open_web_page(ui);
     EXPECT_EQ(ui.program().link().lesson, "vote-refused");
 
-    ui.apply(app::OpenScenario{teacher_copy()});
+    ui.apply(app::OpenFile{teacher_copy()});
     save_and_open_web_page(ui);
     EXPECT_TRUE(screen_as<app::AssignmentScreen>(ui).work().assignment().settings.is_for_students);
 }
@@ -84,10 +84,10 @@ TEST(WebPage, is_recognized_as_the_students_copy_while_marking) {
     const TempFolder folder;
     Interface ui(packaged_in(folder));
     const std::filesystem::path page = ui.folder() / "page.html";
-    ui.apply(app::OpenScenario{teacher_copy()});
+    ui.apply(app::OpenFile{teacher_copy()});
     save_as(ui, "teacher.save_page", page);
     ui.click("teacher.to_marks");
-    ui.apply(app::OpenScenario{page.string()});
+    ui.apply(app::OpenFile{page.string()});
     EXPECT_EQ(ui.view_state().notice.value_or(app::Notice{}).key, "marks.students_copy");
 }
 

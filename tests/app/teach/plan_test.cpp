@@ -83,7 +83,7 @@ TEST(LecturePlan, keeps_a_copy_of_the_lecturers_own_lesson) {
     std::ofstream(path) << R"({"raftarium": 1, "languages": ["en"], "title": {"en": "Mine"}, "chapters": [
         {"id": "c", "title": {"en": "C"}, "world": {}, "beats": [{"id": "b", "text": {"en": "Look closely."}}]}]})";
     ui.choose({"teach.new_plan", "lecture.add"});
-    ui.apply(app::OpenScenario{path.string()});
+    ui.apply(app::OpenFile{path.string()});
     ui.click("hand_over_run");
     std::filesystem::remove(path);
     ui.choose({"lesson.done", "lecture.start"});

@@ -50,7 +50,7 @@ void recent_submenu(const Style& style, std::span<const RecentFile> files, std::
                     Actions& actions) {
     std::vector<MenuRow> rows;
     for (const RecentFile& file : files)
-        rows.push_back({file.name + "###" + file.path, OpenScenario{file.path}, false, file.path});
+        rows.push_back({file.name + "###" + file.path, OpenFile{file.path}, false, file.path});
     const std::string run_prefix = std::string(style.text("menu.earlier_run")) + " · ";
     for (const EarlierRun& run : runs)
         rows.push_back({run_prefix + run.modified + "###" + run.path, ContinueEarlierRun{run.path}});

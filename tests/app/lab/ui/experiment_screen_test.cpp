@@ -185,10 +185,10 @@ TEST(ExperimentScreen, saves_its_plot_its_trials_its_link_and_its_file) {
 
     ui.choose({"link", "title_menu", "save_file"});
     ui.apply(app::SaveTextFile{path("own.json")});
-    ui.apply(app::OpenScenario{path("own.json")});
+    ui.apply(app::OpenFile{path("own.json")});
     EXPECT_TRUE(ui.exists("predict0"));
     EXPECT_TRUE(std::holds_alternative<lab::Experiment>(lab::read_experiment(ui.program().link().run)));
-    ui.apply(app::PasteRun{}); // the link that was copied above
+    ui.apply(app::Paste{}); // the link that was copied above
     EXPECT_EQ(lab_of(ui).view(), view);
 }
 

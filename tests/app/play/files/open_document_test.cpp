@@ -22,7 +22,7 @@ TEST(Files, saved_run_opens_again) {
     EXPECT_EQ(ui.view_state().notice->key, "app.saved");
     ui.choose({"title_menu", "scenarios", "scenario=story"});
     EXPECT_NE(app_tests::inputs_of(ui.session()), inputs);
-    ui.apply(app::OpenScenario{path});
+    ui.apply(app::OpenFile{path});
     EXPECT_EQ(app_tests::inputs_of(ui.session()), inputs);
     EXPECT_EQ(ui.session().now(), 600 * kMs) << "the moment that was shown when it was saved";
     EXPECT_FALSE(ui.session().playing());
@@ -41,7 +41,7 @@ TEST(Files, scenarios_and_events_open_from_utf16_too) {
     const auto open = [&](const std::string& name, const std::string& text) {
         const std::string path = (ui.folder() / name).string();
         std::ofstream(path, std::ios::binary) << in_utf16(text);
-        ui.apply(app::OpenScenario{path});
+        ui.apply(app::OpenFile{path});
         EXPECT_FALSE(ui.view_state().notice && ui.view_state().notice->is_error) << name;
     };
     open("mine.json", "{\"raftarium\": 1, \"nodes\": 4}\r\n");
@@ -58,7 +58,7 @@ TEST(Files, file_in_a_legacy_encoding_is_reported_by_name_and_changes_nothing) {
     const auto before = sim::digest(ui.world());
     const std::string path = (ui.folder() / "gbk.json").string();
     std::ofstream(path, std::ios::binary) << "{\"raftarium\": 1, \"name\": \"\xCD\xF8\xC2\xE7\xB7\xD6\xC7\xF8\"}";
-    ui.apply(app::OpenScenario{path});
+    ui.apply(app::OpenFile{path});
     ASSERT_TRUE(ui.view_state().notice);
     EXPECT_NE(text_of(*ui.view_state().notice, ui.program().catalog()).find("GBK"), std::string::npos);
     EXPECT_EQ(sim::digest(ui.world()), before);
@@ -71,7 +71,7 @@ TEST(Files, file_that_cannot_be_opened_is_reported_and_changes_nothing) {
     std::ofstream(broken) << "{\"raftarium\": 1, \"nodes\": 99}";
     const auto before = sim::digest(ui.world());
     for (const std::string& path : {broken, (ui.folder() / "missing.json").string(), ui.folder().string()}) {
-        ui.apply(app::OpenScenario{path});
+        ui.apply(app::OpenFile{path});
         ASSERT_TRUE(ui.view_state().notice) << path;
         EXPECT_TRUE(ui.view_state().notice->is_error);
         EXPECT_EQ(sim::digest(ui.world()), before);

@@ -58,7 +58,7 @@ TEST(Save, does_not_overwrite_changes_of_another_program) {
 
 TEST(Save, never_overwrites_bundled_files_or_event_files) {
     Interface ui;
-    ui.apply(app::OpenScenario{(app_tests::assets() / "scenarios" / "story.json").string()});
+    ui.apply(app::OpenFile{(app_tests::assets() / "scenarios" / "story.json").string()});
     ui.key(ImGuiKey_S, ImGuiMod_Ctrl);
     EXPECT_EQ(ui.view_state().dialog, app::Dialog::Save);
     ui.key(ImGuiKey_Escape);
@@ -67,7 +67,7 @@ TEST(Save, never_overwrites_bundled_files_or_event_files) {
     file::Scenario run = app_tests::quiet_scenario();
     run.inputs = {{300 * kMs, sim::Kill{2}}};
     std::ofstream(events) << file::write_events_header(run, 500 * kMs);
-    ui.apply(app::OpenScenario{events.string()});
+    ui.apply(app::OpenFile{events.string()});
     EXPECT_EQ(app_tests::inputs_of(ui.session()), run.inputs);
     ui.key(ImGuiKey_S, ImGuiMod_Ctrl);
     EXPECT_EQ(ui.view_state().dialog, app::Dialog::Save);
@@ -84,7 +84,7 @@ TEST(RecentFiles, appear_in_the_menu_after_a_restart_unless_deleted) {
         ui.key(ImGuiKey_Escape);
         ui.apply(app::SaveScenario{first});
         ui.apply(app::SaveScenario{second});
-        ui.apply(app::OpenScenario{(app_tests::assets() / "scenarios" / "story.json").string()});
+        ui.apply(app::OpenFile{(app_tests::assets() / "scenarios" / "story.json").string()});
     }
     Interface ui({.scenario = app_tests::quiet_scenario(9), .folder = folder.path()});
     ui.choose({"main_menu", "file"});
@@ -143,7 +143,7 @@ TEST(Clipboard, carries_a_run_with_all_its_branches) {
     ASSERT_FALSE(before.branches.empty());
     ui.key(ImGuiKey_C, ImGuiMod_Ctrl);
     EXPECT_EQ(ui.view_state().notice->key, "app.copied");
-    ui.apply(app::OpenScenario{(app_tests::assets() / "scenarios" / "story.json").string()});
+    ui.apply(app::OpenFile{(app_tests::assets() / "scenarios" / "story.json").string()});
     ui.key(ImGuiKey_V, ImGuiMod_Ctrl);
     const file::Scenario after = ui.session().scenario();
     EXPECT_EQ(after.inputs, before.inputs);

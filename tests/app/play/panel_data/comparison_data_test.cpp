@@ -195,7 +195,7 @@ TEST(Comparison, ends_when_another_document_is_opened) {
     make_two_branches(ui);
     ui.type("=");
     ASSERT_NE(comparison_in(ui), nullptr);
-    ui.program().apply(app::OpenScenario{(app_tests::assets() / "scenarios/story.json").string()});
+    ui.program().apply(app::OpenFile{(app_tests::assets() / "scenarios/story.json").string()});
     EXPECT_EQ(comparison_in(ui), nullptr);
 }
 

@@ -114,7 +114,7 @@ TEST(Safety, property_links_to_the_rules_that_it_depends_on) {
 // In this scenario the disks hold 10 at the start, and a client adds 1.
 TEST(Safety, client_reply_may_reflect_the_initial_disk_contents) {
     Interface ui;
-    ui.apply(app::OpenScenario{(app_tests::assets() / "scenarios" / "foreign-entries.json").string()});
+    ui.apply(app::OpenFile{(app_tests::assets() / "scenarios" / "foreign-entries.json").string()});
     ui.pause_at(500 * kMs);
     ui.apply(app::ShowTab{app::Tab::Safety});
     ui.run_frames(3);

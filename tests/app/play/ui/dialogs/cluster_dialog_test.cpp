@@ -80,7 +80,7 @@ TEST(NewCluster, scales_the_playback_speed_with_the_election_timeout) {
     const double selected = speed_with_preset("like_etcd") / 2;
     ui.apply(app::SetSpeed{selected});
     EXPECT_DOUBLE_EQ(speed_with_preset("like_etcd"), selected);
-    ui.apply(app::OpenScenario{(app_tests::assets() / "scenarios" / "story.json").string()});
+    ui.apply(app::OpenFile{(app_tests::assets() / "scenarios" / "story.json").string()});
     EXPECT_DOUBLE_EQ(ui.session().speed(), default_speed / 2) << "the speed of a file is not scaled";
 }
 

@@ -97,7 +97,7 @@ TEST(LessonWindow, lesson_can_hide_one_tab) {
         { "id": "c", "title": { "en": "C" }, "world": {}, "hide": ["events"],
           "beats": [{ "id": "b", "text": { "en": "Look." } }] }] })";
     Interface ui(walkthrough());
-    ui.program().apply(app::OpenScenario{path.string()});
+    ui.program().apply(app::OpenFile{path.string()});
     ui.run_frames();
     ASSERT_EQ(lesson_of(ui).lesson().lesson.title.in("en"), "T");
     ui.choose({"title_menu", "panels"});

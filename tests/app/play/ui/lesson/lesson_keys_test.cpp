@@ -87,7 +87,7 @@ TEST(LessonKeys, lesson_speed_does_not_leak_into_the_next_scenario) {
     ui.program().apply(app::SetSpeed{0.2});
     ui.program().apply(app::OpenLesson{(app_tests::assets() / "lessons/walkthrough.json").string(), 1});
     ASSERT_NE(ui.session().speed(), 0.2);
-    ui.program().apply(app::OpenScenario{(app_tests::assets() / "scenarios/first-election.json").string()});
+    ui.program().apply(app::OpenFile{(app_tests::assets() / "scenarios/first-election.json").string()});
     EXPECT_DOUBLE_EQ(ui.session().speed(), 0.2);
     ui.program().apply(app::OpenLesson{(app_tests::assets() / "lessons/walkthrough.json").string(), 1});
     ui.program().apply(app::LeaveLesson{});

@@ -73,7 +73,7 @@ TEST(NodeTab, shows_the_last_applied_request_and_result_of_each_client) {
 
 TEST(NodeTab, shows_which_nodes_cannot_vote) {
     Interface ui;
-    ui.apply(app::OpenScenario{(app_tests::assets() / "scenarios" / "members.json").string()});
+    ui.apply(app::OpenFile{(app_tests::assets() / "scenarios" / "members.json").string()});
     ui.pause_at(300 * sim::kMillisecond);
     EXPECT_NE(tab_text(ui, 2).find("Follower"), std::string::npos);
     EXPECT_NE(tab_text(ui, 3).find("Not a member"), std::string::npos);

@@ -52,7 +52,7 @@ TEST(SidePanel, three_tabs_lead_to_every_view) {
 
 TEST(SidePanel, safety_tab_lists_violations_first) {
     Interface ui({.scenario = app_tests::quiet_scenario(), .size = {1280, 720}});
-    ui.apply(app::OpenScenario{(app_tests::assets() / "scenarios" / "stale-read.json").string()});
+    ui.apply(app::OpenFile{(app_tests::assets() / "scenarios" / "stale-read.json").string()});
     ui.pause_at(600'000);
     ui.apply(app::ShowTab{app::Tab::Safety});
     ui.run_frames(5);

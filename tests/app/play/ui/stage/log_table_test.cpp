@@ -118,7 +118,7 @@ TEST(LogTableInWindow, caption_of_a_violation_moves_neither_nodes_nor_rows) {
     for (const ImVec2 size : {ImVec2{1280, 720}, ImVec2{1920, 1080}}) {
         for (const bool timeline : {false, true}) {
             Interface ui({.scenario = app_tests::quiet_scenario(), .settings = {.timeline = timeline}, .size = size});
-            ui.apply(app::OpenScenario{(app_tests::assets() / "scenarios" / "stale-read.json").string()});
+            ui.apply(app::OpenFile{(app_tests::assets() / "scenarios" / "stale-read.json").string()});
             const auto has_caption = [&] {
                 return std::ranges::any_of(ui.program().memory().stage.shapes, [](const render::Shape& shape) {
                     const auto* text = std::get_if<render::Text>(&shape);

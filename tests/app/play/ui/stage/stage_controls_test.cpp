@@ -141,7 +141,7 @@ TEST(StageControls, added_server_is_in_every_branch_and_survives_undo) {
 
 TEST(StageControls, added_server_is_saved_and_shared) {
     Interface ui;
-    ui.apply(app::OpenScenario{(app_tests::assets() / "scenarios" / "story.json").string()});
+    ui.apply(app::OpenFile{(app_tests::assets() / "scenarios" / "story.json").string()});
     ui.pause_at(900 * kMs);
     ASSERT_EQ(ui.program().link().scenario, "story");
     ui.choose({"title_menu", "menu.add_server"});
@@ -159,7 +159,7 @@ TEST(StageControls, added_server_is_saved_and_shared) {
     const std::string members = members_of(ui);
     const std::string path = (ui.folder() / "mine.json").string();
     ui.apply(app::SaveScenario{path});
-    ui.apply(app::OpenScenario{path});
+    ui.apply(app::OpenFile{path});
     ui.run_frames(10);
     EXPECT_EQ(ui.world().node_count(), 7);
     EXPECT_EQ(members_of(ui), members);

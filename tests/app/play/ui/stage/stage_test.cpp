@@ -47,7 +47,7 @@ TEST(Stage, needs_no_redraw_while_paused_and_idle) {
 TEST(Stage, notice_needs_no_redraw_until_it_expires) {
     Interface ui;
     ui.pause_at(600 * kMs);
-    ui.program().apply(app::OpenScenario{"no such file"});
+    ui.program().apply(app::OpenFile{"no such file"});
     ui.pause_at(700 * kMs);
     ui.run_frames(30);
     ASSERT_TRUE(ui.view_state().notice);
