@@ -314,14 +314,11 @@ using ViewAction =
                  BlankScreen>;
 
 // --- Lesson actions, handled by the LessonPlayer of Document ---
-// Pages take ContinueLesson, LessonBack and ChooseAnswer too, as the keys for "next", "back" and the digits.
 // After the user has left a lesson, LessonBack reopens it; the others do nothing.
 
 // Skips to the end of the playing step, goes to the next step, or returns from the user's own branch. At the end of the
 // lesson, it opens the next item of the course.
-struct ContinueLesson {
-    bool is_enter = false; // on a page, Enter presses the highlighted button even if that does not mean "next"
-};
+struct ContinueLesson {};
 struct ReplayStep {};
 struct LessonBack {};
 struct GoToStep {
@@ -524,6 +521,16 @@ struct TextFileSaved : ScreenAction { // Follows an OfferTextFile if the user ha
 };
 
 struct RunHandedOver : ScreenAction {}; // Follows HandOverRun. The run is the one that was shown last.
+
+// --- The keys of a page, handled by the top screen ---
+
+struct PageNext : ScreenAction {
+    bool is_enter = false; // Enter presses the highlighted button even if that does not mean "next"
+};
+struct PageBack : ScreenAction {};
+struct PageChoice : ScreenAction {
+    std::size_t choice = 0; // 0 for the key 1
+};
 
 // --- The two keys of a clicker, handled by the top screen's LecturePart, or by a run on a detour ---
 

@@ -60,7 +60,7 @@ void introduction_buttons(const Style& style, const Workspace& workspace, float 
                         {ImGui::GetFontSize(), std::max(style.em * 0.9F, ImGui::GetStyle().FramePadding.y)});
     const std::string arrow = " ▸";
     const std::string text = ellipsize(main_button_text(style, workspace), width - button_width(style, arrow));
-    if (primary_button(style, (text + arrow + "###continue_path").c_str())) actions.emplace_back(ContinueLesson{});
+    if (primary_button(style, (text + arrow + "###continue_path").c_str())) actions.emplace_back(PageNext{});
     const std::string play = style.imgui_label("course.play", "play_with_cluster");
     if (ImGui::GetItemRectSize().x + style.em + button_width(style, play) <= width) ImGui::SameLine();
     if (ImGui::Button(play.c_str())) actions.emplace_back(PlayWithCluster{});
@@ -96,7 +96,7 @@ void LearnScreen::tick(const Style& /*style*/, double seconds) {
 bool LearnScreen::apply(const Action& action, Actions& consequences) {
     if (const auto* inputs = action.get_if<ApplyInputs>()) {
         cluster_.apply(*inputs);
-    } else if (action.is<ContinueLesson>()) {
+    } else if (action.is<PageNext>()) {
         const Course& course = workspace().course;
         if (const CourseItem* item = item_of_main_button(course)) consequences.push_back(course.action_to_open(*item));
     } else if (action.is<PlayWithCluster>()) {

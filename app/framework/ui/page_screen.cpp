@@ -55,8 +55,8 @@ ScreenLayout PageScreen::draw(const Style& style, const WindowContext& window, A
 }
 
 bool PageScreen::apply(const Action& action, Actions& consequences) {
-    if (const auto* next = action.get_if<ContinueLesson>()) keys_ = {.next = true, .enter = next->is_enter};
-    if (const auto* answer = action.get_if<ChooseAnswer>()) keys_ = {.choice = answer->choice};
+    if (const auto* next = action.get_if<PageNext>()) keys_ = {.next = true, .enter = next->is_enter};
+    if (const auto* answer = action.get_if<PageChoice>()) keys_ = {.choice = answer->choice};
     return handle(action, consequences);
 }
 

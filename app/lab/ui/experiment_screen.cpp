@@ -170,12 +170,12 @@ bool ExperimentScreen::apply(const Action& action, Actions& consequences) {
         if (const auto notice = notice_about(unread)) consequences.emplace_back(ShowNotice{*notice});
     } else if (const auto* wanted = action.get_if<ShowPart>()) {
         part_ = wanted->part;
-    } else if (action.is<ContinueLesson>()) {
+    } else if (action.is<PageNext>()) {
         if (!show_next_step(consequences) && item_ != nullptr) consequences.emplace_back(OpenNextItem{});
-    } else if (const auto* answer = action.get_if<ChooseAnswer>()) {
+    } else if (const auto* answer = action.get_if<PageChoice>()) {
         if (part_ == Part::Prediction && answer->choice < experiment.prediction->choices.size())
             consequences.emplace_back(Predict{{}, answer->choice});
-    } else if (action.is<LessonBack>()) {
+    } else if (action.is<PageBack>()) {
         show_previous_step(consequences);
     } else if (action.is<SaveTrials>()) {
         std::vector<lab::Sample> samples;

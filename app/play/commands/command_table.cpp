@@ -33,7 +33,8 @@ Outcome open_or_close(const CommandState& state) {
 // next item of the course is offered, and otherwise Play or Pause.
 Outcome press_highlighted(const CommandState& state) {
     if (state.is_in_lecture && state.message == nullptr) return {{NextInLecture{}}};
-    if (state.lesson != nullptr || state.is_on_page) return {{ContinueLesson{.is_enter = true}}};
+    if (state.is_on_page) return {{PageNext{{}, /*is_enter=*/true}}};
+    if (state.lesson != nullptr) return {{ContinueLesson{}}};
     if (state.message != nullptr && !state.session.playing()) {
         Actions actions = main_card_button(state).actions;
         return actions.empty() ? unavailable("opened.cannot_follow") : Outcome{std::move(actions)};
@@ -43,8 +44,8 @@ Outcome press_highlighted(const CommandState& state) {
 
 Outcome lesson_back(const CommandState& state) {
     if (state.is_in_lecture) return {{PreviousInLecture{}}};
-    return only_if(state.is_on_page || !state.lesson_in_control() || state.lesson->step() > 0, LessonBack{},
-                   "keys.why_first_step");
+    if (state.is_on_page) return {{PageBack{}}};
+    return only_if(!state.lesson_in_control() || state.lesson->step() > 0, LessonBack{}, "keys.why_first_step");
 }
 
 // Returns whether "next" and "back" only step through a run, rather than through a lesson, a page or a lecture.
@@ -58,7 +59,8 @@ bool steps_freely(const CommandState& state) {
 Outcome go_forward(const CommandState& state) {
     if (steps_freely(state)) return next_event(state);
     if (state.is_repeat) return {};
-    return {{state.is_in_lecture ? Action(NextInLecture{}) : ContinueLesson{}}};
+    if (state.is_in_lecture) return {{NextInLecture{}}};
+    return {{state.is_on_page ? Action(PageNext{}) : ContinueLesson{}}};
 }
 
 Outcome go_backward(const CommandState& state) {
@@ -152,7 +154,7 @@ Outcome toggle_selected(const CommandState& state) {
 
 // On a page, and while a lesson asks a question, the digits choose an answer.
 Outcome select_node_or_answer(const CommandState& state) {
-    if (state.is_on_page) return {{ChooseAnswer{state.digit - 1}}};
+    if (state.is_on_page) return {{PageChoice{{}, state.digit - 1}}};
     if (state.lesson == nullptr || !state.lesson->is_asking()) {
         return if_digit_is_node(state, Select{render::NodeTarget{node_of_digit(state)}});
     }

@@ -161,7 +161,7 @@ bool ChallengeScreen::change_answer(const Action& action) {
     } else if (action.is<Undo>() && can_undo_restart()) {
         work().undo_restart(task());
         player_ = work().resume_challenge(task());
-    } else if (action.is<Undo>() || (action.is<LessonBack>() && !player_.is_finished())) {
+    } else if (action.is<Undo>() || (action.is<PageBack>() && !player_.is_finished())) {
         player_.undo();
     } else if (action.is<RestartTask>() && lecture() != nullptr) {
         begin_at({});

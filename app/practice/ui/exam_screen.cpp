@@ -129,7 +129,7 @@ bool ExamScreen::handle(const Action& action, Actions& consequences) {
     } else if (const auto* turn = action.get_if<TurnToPage>()) {
         page_ = turn->page;
         asks_to_finish_ = false;
-    } else if (action.is<LessonBack>()) {
+    } else if (action.is<PageBack>()) {
         if (page_ > 0) --page_;
         asks_to_finish_ = false;
     } else if (action.is<FinishTry>()) {
@@ -215,7 +215,7 @@ void ExamScreen::draw_question(const PageContext& context, const ExamQuestion& q
     };
     const auto buttons = [&] {
         if (page_button(context, {.key = "practice_exam.previous", .is_enabled = page_ > 0, .begins_row = true}))
-            context.actions.emplace_back(LessonBack{});
+            context.actions.emplace_back(PageBack{});
         if (page_button(context, {"practice_exam.overview"}))
             context.actions.emplace_back(TurnToPage{{}, questions_.size()});
         // An unanswered question can be left for later, but Next is highlighted only after an answer.
