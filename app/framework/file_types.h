@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "app/framework/action.h"
+#include "app/framework/overlays.h"
 
 namespace app {
 

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "app/framework/action.h"
+#include "app/framework/overlays.h"
 #include "app/framework/shared_file.h"
 #include "app/system/file_system.h"
 #include "app/system/os/system.h"

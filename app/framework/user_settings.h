@@ -7,7 +7,7 @@
 #include <string_view>
 #include <utility>
 
-#include "app/framework/action.h"
+#include "app/framework/settings_actions.h"
 #include "app/framework/shared_file.h"
 #include "app/framework/text/languages.h"
 #include "app/system/file_system.h"

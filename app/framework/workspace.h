@@ -7,6 +7,7 @@
 #include <unordered_map>
 
 #include "app/framework/lesson_library.h"
+#include "app/framework/overlays.h"
 #include "app/framework/text/languages.h"
 #include "app/framework/user_settings.h"
 #include "app/framework/user_storage.h"
@@ -47,6 +48,7 @@ struct Workspace {
     const Course& course;
     const std::vector<Feature>& features;
     SharedState& shared;
+    Overlays& overlays;
 
     const Language& language() const { return languages.get(settings.language); }
 };

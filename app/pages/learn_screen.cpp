@@ -10,6 +10,7 @@
 #include "app/framework/ui/widgets.h"
 #include "app/pages/core_path_card.h"
 #include "app/play/commands/cluster_commands.h"
+#include "app/play/session/run_actions.h"
 #include "app/play/ui/play_state.h"
 #include "app/play/ui/stage/stage_gesture.h"
 
@@ -84,7 +85,7 @@ bool LearnScreen::is_resting() const {
 bool LearnScreen::is_running() const {
     const bool was_clicked = cluster_.undo_history().can_undo();
     const bool is_wanted = !workspace().settings.reduced_motion || was_clicked;
-    return is_wanted && !is_resting() && play_state(workspace()).view_state.dialog == Dialog::None;
+    return is_wanted && !is_resting() && workspace().overlays.dialog == Dialog::None;
 }
 
 void LearnScreen::tick(const Style& /*style*/, double seconds) {

@@ -8,6 +8,7 @@
 #include "app/framework/ui/dialog_window.h"
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
+#include "app/play/session/run_actions.h"
 #include "app/system/file_system.h"
 
 namespace app {

@@ -29,7 +29,7 @@ bool is_mouse_parked() {
 
 void MainWindow::draw_dialog(const Style& style, const FrameContext& frame, Actions& actions) {
     const DialogContext& context = frame.dialogs;
-    const Dialog dialog = context.view_state.dialog;
+    const Dialog dialog = context.window.overlays.dialog;
     if (dialog != last_dialog_) {
         last_dialog_ = dialog;
         file_dialog_.reset();
@@ -42,7 +42,8 @@ void MainWindow::draw_dialog(const Style& style, const FrameContext& frame, Acti
     switch (dialog) {
         case Dialog::None:
         case Dialog::ShowOfHands: return; // it takes the place of the lesson card
-        case Dialog::Help: return help_dialog(style, context.view_state.help_page, context.window.lessons, actions);
+        case Dialog::Help:
+            return help_dialog(style, context.window.overlays.help_page, context.window.lessons, actions);
         case Dialog::NewCluster:
         case Dialog::Timing: return cluster_dialog_.show(style, context, dialog, actions);
         case Dialog::RunUntil: return until_dialog_.show(style, context, actions);
@@ -61,8 +62,8 @@ void MainWindow::draw(const Style& style, const FrameContext& frame, Screen& scr
     const WindowContext& window = frame.menus.window;
     const CommandState& state = frame.menus.commands;
     // Dear ImGui closes only the innermost menu, which reopens at once if the mouse is still on its item.
-    if (state.view_state.menu_open && ImGui::IsKeyPressed(ImGuiKey_Escape, false)) close_all_popups();
-    if (state.view_state.menu_open && state.is_in_lecture &&
+    if (state.overlays.menu_open && ImGui::IsKeyPressed(ImGuiKey_Escape, false)) close_all_popups();
+    if (state.overlays.menu_open && state.is_in_lecture &&
         (ImGui::IsKeyPressed(ImGuiKey_PageDown) || ImGui::IsKeyPressed(ImGuiKey_PageUp)))
         close_all_popups();
     // If a new screen takes the focus, Dear ImGui keeps the popup of the closed dialog, which swallows the next click.
@@ -81,7 +82,7 @@ void MainWindow::draw(const Style& style, const FrameContext& frame, Screen& scr
     ImGui::SetNextWindowSize(size);
     ImGui::Begin("###raftarium", nullptr, kFlags | ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoBringToFrontOnFocus);
     ImGui::SetCursorPos({0, bar.height});
-    if (state.is_on_page) claim_arrow_keys(state.view_state);
+    if (state.is_on_page) claim_arrow_keys(state.overlays);
     if (state.is_in_lecture) claim_remote_keys();
     const ScreenLayout layout = screen.draw(style, window, actions);
 

@@ -8,6 +8,7 @@
 #include "app/framework/ui/cards.h"
 #include "app/framework/ui/dialog_window.h"
 #include "app/framework/ui/widgets.h"
+#include "app/play/session/run_actions.h"
 #include "app/play/text/flaw_text.h"
 #include "app/play/text/input_group_text.h"
 #include "app/play/ui/run_menu.h"

@@ -46,7 +46,7 @@ Program::Program(Startup startup)
       lessons_(startup.assets, startup.folders.progress_file()),
       recent_files_(startup.folders.recent_file()),
       workspace_{startup.assets, startup.folders, languages_, settings(), storage_,
-                 lessons_,       course_,         features(), shared_},
+                 lessons_,       course_,         features(), shared_,    overlays_},
       play_(shared_.emplace<PlayState>(workspace_, startup.offers_last_run)) {
     storage_.add_preferences(settings_);
     storage_.add_preferences(recent_files_);
@@ -62,8 +62,8 @@ Program::Program(Startup startup)
     course_.load(workspace_);
     open_first_screen(startup);
     if (const auto& problem = course_.problem())
-        show_error(view_state_, "error.open", problem_line((workspace_.assets / "course.json").string(), *problem));
-    if (startup.notice) show_notice(view_state_, std::move(*startup.notice));
+        show_error(overlays_, "error.open", problem_line((workspace_.assets / "course.json").string(), *problem));
+    if (startup.notice) show_notice(overlays_, std::move(*startup.notice));
 }
 
 void Program::open_first_screen(Startup& startup) {
@@ -80,7 +80,7 @@ void Program::open_first_screen(Startup& startup) {
         open_run(startup.scenario, startup.file);
     }
     if (stack_.empty()) {
-        startup.notice = view_state_.notice; // says why nothing has opened
+        startup.notice = overlays_.notice; // says why nothing has opened
         push(screen_of_place("learn"));
     }
     add_recent_file(startup.file);
@@ -156,7 +156,7 @@ void Program::prepare_frame(const render::PaintFonts& fonts, float content_scale
     // between controls with the keyboard.
     ImGuiConfigFlags& flags = ImGui::GetIO().ConfigFlags;
     const bool navigating =
-        view_state_.keyboard_focus || is_on_page() || view_state_.dialog != Dialog::None || view_state_.menu_open;
+        view_state_.keyboard_focus || is_on_page() || overlays_.dialog != Dialog::None || overlays_.menu_open;
     flags = navigating ? flags | ImGuiConfigFlags_NavEnableKeyboard : flags & ~ImGuiConfigFlags_NavEnableKeyboard;
     text_.begin_frame(settings().language, catalog());
     input_queue_.before_new_frame();
@@ -166,10 +166,10 @@ WindowContext Program::window_context(double seconds) const {
     return {.settings = settings(),
             .course = course_,
             .lessons = lessons_,
+            .overlays = overlays_,
             .recent_files = recent_files_.existing(),
             .next_item = next_item(),
             .visit = visit(),
-            .dialog = view_state_.dialog,
             .seconds = seconds,
             .is_lecture_item = screen().lecture() != nullptr,
             .can_share = share_ != nullptr,
@@ -183,9 +183,9 @@ DialogContext Program::dialog_context(const WindowContext& window) const {
             .view_state = view_state_,
             .lesson_draft = document().lesson_draft(),
             .lesson_in_control = document().lesson_in_control(),
-            .suggested_path = suggested_path(window.dialog),
-            .saved_file = window.dialog == Dialog::Save ? document().replaceable_file() : std::string(),
-            .film_kinds = window.dialog == Dialog::Film ? film_kinds_() : std::nullopt,
+            .suggested_path = suggested_path(overlays_.dialog),
+            .saved_file = overlays_.dialog == Dialog::Save ? document().replaceable_file() : std::string(),
+            .film_kinds = overlays_.dialog == Dialog::Film ? film_kinds_() : std::nullopt,
             .film = film_ ? std::optional(film_->progress()) : std::nullopt,
             .search = search_ ? &*search_ : nullptr};
 }
@@ -194,6 +194,7 @@ CommandState Program::command_state() const {
     CommandState state{.session = document().session(),
                        .world = document().session().world(),
                        .view_state = view_state_,
+                       .overlays = overlays_,
                        .has_lesson = lesson() != nullptr,
                        .is_on_page = is_on_page(),
                        .has_own_picture = !screen().picture_name().empty()};
@@ -211,10 +212,10 @@ CommandState Program::command_state() const {
 
 void Program::frame(double seconds) {
     input_queue_.after_new_frame();
-    if (view_state_.is_blank) {
+    if (overlays_.is_blank) {
         ImGui::GetForegroundDrawList()->AddRectFilled({0, 0}, ImGui::GetIO().DisplaySize, IM_COL32_BLACK);
         ImGui::SetMouseCursor(ImGuiMouseCursor_None);
-        view_state_.is_blank = !ends_blank_screen() && !accessibility_.has_requests();
+        overlays_.is_blank = !ends_blank_screen() && !accessibility_.has_requests();
         return;
     }
     if (film_) continue_recording();
@@ -236,12 +237,12 @@ void Program::frame(double seconds) {
     draw_window(elapsed, actions);
     text_.glossary.show(style());
     // Dialogs are ImGui popups too, but do not count as menus.
-    const bool menu_open = view_state_.dialog == Dialog::None && ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup);
-    if (menu_open && !view_state_.menu_open) recent_files_.refresh();
-    view_state_.menu_open = menu_open;
+    const bool menu_open = overlays_.dialog == Dialog::None && ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup);
+    if (menu_open && !overlays_.menu_open) recent_files_.refresh();
+    overlays_.menu_open = menu_open;
     for (const Action& action : actions)
         apply(action);
-    if (!ImGui::IsAnyItemActive() || view_state_.is_blank) flush_storage();
+    if (!ImGui::IsAnyItemActive() || overlays_.is_blank) flush_storage();
     delay_input_on_focus_change();
 }
 
@@ -253,7 +254,7 @@ void Program::draw_window(double seconds, Actions& actions) {
     const std::optional<RunContext> run = is_on_page() ? std::nullopt : std::optional(play_.run->context(window));
     const FrameContext context{.menus = {window, workspace_, command_state()},
                                .dialogs = dialog_context(window),
-                               .notices = {view_state_, run ? &*run : nullptr}};
+                               .notices = {overlays_, run ? &*run : nullptr}};
     const std::string_view run_request = run && last_list_.screen ? last_list_.screen->run_request() : "";
     window_.draw(style(), context, top, plan_top_bar(style(), top, can_go_back(), is_embedded_, run_request), actions);
     accessibility_.end_frame(visit());
@@ -265,8 +266,8 @@ void Program::draw_window(double seconds, Actions& actions) {
 
 void Program::delay_input_on_focus_change() {
     const KeyboardTarget current{.field = ImGui::GetCurrentContext()->ActiveId,
-                                 .dialog = view_state_.dialog,
-                                 .menu = view_state_.menu_open,
+                                 .dialog = overlays_.dialog,
+                                 .menu = overlays_.menu_open,
                                  .request_box = view_state_.focus_request_box,
                                  .keyboard_focus = view_state_.keyboard_focus};
     if (current != keyboard_target_) input_queue_.delay_input();
@@ -275,6 +276,8 @@ void Program::delay_input_on_focus_change() {
 
 void Program::advance(double seconds) {
     tick(view_state_, seconds);
+    // A notice does not age while the seek progress is shown in its place.
+    if (view_state_.seeking_for < kSeekProgressDelay) age_notice(overlays_, seconds);
     text_.glossary.advance(seconds);
 }
 
@@ -282,8 +285,7 @@ void Program::flush_storage() {
     pending_write_age_ = 0;
     storage_.flush();
     if (!play_.autosave.has_pending_write()) return;
-    if (const auto problem = play_.autosave.save(session()))
-        show_error(view_state_, "error.recording", problem->message);
+    if (const auto problem = play_.autosave.save(session())) show_error(overlays_, "error.recording", problem->message);
 }
 
 // Returns infinity if no write is pending.
@@ -301,34 +303,34 @@ bool Program::refresh_storage(double seconds) {
     if (has_changed) stack_.back().screen->reload();
     const std::string error = storage_.write_error();
     const bool is_new_error = !error.empty() && error != reported_write_error_;
-    if (is_new_error && !screen().storage_warning()) show_error(view_state_, "error.storage", error);
+    if (is_new_error && !screen().storage_warning()) show_error(overlays_, "error.storage", error);
     reported_write_error_ = error;
     return has_changed;
 }
 
 // The window has room for one notice, so each file waits until no error is shown.
 void Program::report_file_set_aside() {
-    if (view_state_.notice && view_state_.notice->is_error) return;
+    if (overlays_.notice && overlays_.notice->is_error) return;
     std::optional<std::filesystem::path> path = storage_.take_set_aside();
     if (!path) path = play_.autosave.take_set_aside();
     if (!path) return;
     Notice notice = error_notice("error.set_aside", path->string());
     notice.expires = false; // nothing else tells the user where the file is
-    show_notice(view_state_, std::move(notice));
+    show_notice(overlays_, std::move(notice));
 }
 
 double Program::seconds_until_change() const {
-    if (view_state_.is_blank) return std::numeric_limits<double>::infinity();
+    if (overlays_.is_blank) return std::numeric_limits<double>::infinity();
     const bool is_busy = film_ || (search_ && search_->is_running()) || course_.lacks_picture();
     const bool has_hover_changed = text_.symbols.hovered != text_.symbols.last_hovered;
     if (is_busy || has_hover_changed) return 0;
     return std::min({screen().seconds_until_change(), seconds_until_view_change(view_state_),
-                     text_.glossary.seconds_until_change(), seconds_until_tooltip(), storage_.seconds_until_retry(),
-                     seconds_until_flush()});
+                     seconds_until_notice_expires(overlays_), text_.glossary.seconds_until_change(),
+                     seconds_until_tooltip(), storage_.seconds_until_retry(), seconds_until_flush()});
 }
 
 bool Program::idle(double seconds) {
-    if (view_state_.is_blank) return false;
+    if (overlays_.is_blank) return false;
     const bool changed = seconds >= seconds_until_change();
     const bool has_reloaded = refresh_storage(seconds);
     advance(seconds);
@@ -362,9 +364,11 @@ bool Program::offer_to_screen_and_features(const Action& action, Actions& conseq
 }
 
 void Program::dispatch(const Action& action) {
+    if (const auto on_overlay = action.as<OverlayAction>()) return handle(*on_overlay);
     if (const auto on_view = action.as<ViewAction>()) return handle(*on_view);
     if (const auto on_settings = action.as<SettingsAction>()) return handle(*on_settings);
     if (const auto on_file = action.as<FileAction>()) return handle(*on_file);
+    if (const auto on_run = action.as<RunAction>()) return handle(*on_run);
     if (const auto on_navigation = action.as<NavigationAction>()) return handle(*on_navigation);
     if (const auto on_window = action.as<WindowAction>()) window_actions_.push_back(*on_window);
 }
@@ -373,9 +377,13 @@ std::vector<WindowAction> Program::take_window_actions() {
     return std::exchange(window_actions_, {});
 }
 
-void Program::handle(const ViewAction& action) {
+void Program::handle(const OverlayAction& action) {
     if (const auto* show = std::get_if<ShowDialog>(&action); show != nullptr && open_desktop_dialog(show->dialog))
         return;
+    app::apply(overlays_, action);
+}
+
+void Program::handle(const ViewAction& action) {
     if (std::holds_alternative<PressedKey>(action) && !settings().pressed_keys) return;
     app::apply(view_state_, action);
     const bool opens_tab = std::holds_alternative<ShowTab>(action) || std::holds_alternative<AskWhyNot>(action);
@@ -389,7 +397,7 @@ void Program::handle(const SettingsAction& action) {
         return settings_.override_with(std::move(changed));
     }
     if (const auto problem = settings_.apply(action, languages_))
-        show_error(view_state_, "error.settings", problem->message);
+        show_error(overlays_, "error.settings", problem->message);
 }
 
 } // namespace app

@@ -63,6 +63,7 @@ class Program {
     void follow_system_theme(bool dark);
 
     const ViewState& view_state() const { return view_state_; }
+    const Overlays& overlays() const { return overlays_; }
     const Settings& settings() const { return settings_.current(); }
     const Screen& screen() const { return *stack_.back().screen; }
     UserStorage& storage() { return storage_; }
@@ -108,6 +109,7 @@ class Program {
     bool offer_to_screen_and_features(const Action& action, Actions& consequences);
     // Passes the action to the handler of its group. Actions of a screen mean nothing while another one is shown.
     void dispatch(const Action& action);
+    void handle(const OverlayAction& action);
     void handle(const ViewAction& action);
     void handle(const SettingsAction& action);
     WindowContext window_context(double seconds) const;
@@ -139,6 +141,7 @@ class Program {
     // --- Opening (program_files.cpp) ---
 
     void handle(const FileAction& action);
+    void handle(const RunAction& action);
     bool open_desktop_dialog(Dialog dialog);
     void on_dialog_answer(const FileDialogAnswer& answer);
     void open_dropped(const std::vector<std::string>& paths);
@@ -210,6 +213,7 @@ class Program {
     std::optional<WebPageContent> offered_page_; // waits for the blank page
     Course course_;
     SharedState shared_;
+    Overlays overlays_;
     Workspace workspace_;
     PlayState& play_; // is a part of shared_
     ViewState& view_state_ = play_.view_state;

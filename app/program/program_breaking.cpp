@@ -28,11 +28,11 @@ void Program::show_what_breaks(const ShowWhatBreaks& action) {
         request.from = {std::move(branch.config), std::move(branch.inputs), document().session().now()};
     }
     search_.emplace(std::move(request));
-    view_state_.dialog = Dialog::BreakIt;
+    overlays_.dialog = Dialog::BreakIt;
 }
 
 void Program::continue_search() {
-    if (view_state_.dialog != Dialog::BreakIt) return search_.reset(); // the dialog was closed
+    if (overlays_.dialog != Dialog::BreakIt) return search_.reset(); // the dialog was closed
     search_->advance();
     const explore::Explorer& explorer = search_->explorer();
     if (search_->is_running() || !explorer.finding()) return;
@@ -58,9 +58,9 @@ void Program::begin_run(const ReplayWithRuleToggled& change) {
         why::effect_of_rule(change.rule, replay.config, sim::InputSequence(replay.inputs), until);
     if (was_disabled) disabled.erase(change.rule);
     open_run(replay, "");
-    if (view_state_.notice) return;
-    show_notice(view_state_, {.key = effect.matters ? "rules.matters_at" : "rules.matters_not",
-                              .values = {{"time", seconds_text(effect.at)}}});
+    if (overlays_.notice) return;
+    show_notice(overlays_, {.key = effect.matters ? "rules.matters_at" : "rules.matters_not",
+                            .values = {{"time", seconds_text(effect.at)}}});
 }
 
 } // namespace app

@@ -1,4 +1,4 @@
-// The file actions of Program, and how it opens files, links and pasted texts.
+// The actions of Program on files and runs, and how it opens files, links and pasted texts.
 #include <algorithm>
 #include <filesystem>
 
@@ -32,43 +32,49 @@ void Program::handle(const FileAction& action) {
                    [&](const OpenLesson& file) { open_path(file.path, file.chapter); },
                    [&](const OpenDropped& files) { open_dropped(files.paths); },
                    [&](const Save&) { save(); },
-                   [&](const SaveScenario& file) { save(file.path); },
                    [&](const OfferTextFile& file) { offer_file(file); },
                    [&](SaveWebPage) { save_web_page(); },
                    [&](const OfferWebPage& page) { offer_web_page(page.content); },
                    [&](BlankPageFetched) { complete_web_page(); },
                    [&](const SaveTextFile& file) { save_offered_file(file.path); },
-                   [&](ReadLesson) { read_lesson(); },
-                   [&](const WatchRun& run) { watch(run); },
-                   [&](const WatchLesson& shown) { open_lesson(shown.lesson, "", 0); },
                    [&](const OpenLink& link) { open_link(link.text); },
                    [&](ShareView) {
                        if (share_) share_(link());
                    },
                    [&](const ShareText& file) { share_({.run = file.text}); },
                    [&](const OpenPastedText& pasted) { open_pasted_text(pasted.text); },
+                   [&](Paste) { paste_run(); },
+                   [&](const ExportPicture& picture) { export_picture(picture); },
+                   [&](const FileDialogAnswer& answer) { on_dialog_answer(answer); },
+               },
+               action);
+}
+
+void Program::handle(const RunAction& action) {
+    std::visit(raft::Overloaded{
+                   [&](const CreateCluster& cluster) { begin_run(cluster); },
+                   [&](const PlayOn& run) {
+                       continue_run({.config = run.config, .inputs = run.inputs, .until = run.at});
+                       session().set_playing(true);
+                   },
                    [&](const OpenPausedRun& run) {
                        open_run(run.scenario, "");
                        session().set_playing(false);
                        document().play_faster(std::max(1.0, relative_timeout(session().world())));
                    },
-                   [&](CopyRun) { copy_run(); },
-                   [&](Paste) { paste_run(); },
-                   [&](const ExportPicture& picture) { export_picture(picture); },
-                   [&](const RecordFilm& film) { record(film); },
-                   [&](StopFilm) { film_.reset(); },
-                   [&](const FileDialogAnswer& answer) { on_dialog_answer(answer); },
+                   [&](const WatchRun& run) { watch(run); },
+                   [&](const WatchLesson& shown) { open_lesson(shown.lesson, "", 0); },
                    [&](ContinueLastRun) { continue_last_run(); },
                    [&](const ContinueEarlierRun& run) { continue_earlier_run(run.path); },
-                   [&](const CreateCluster& cluster) { begin_run(cluster); },
                    [&](const ReplayWithRuleToggled& change) { begin_run(change); },
                    [&](const ReplayWithFlaws& change) { begin_run(change); },
                    [&](const ShowWhatBreaks& request) { show_what_breaks(request); },
                    [&](CancelSearch) { search_.reset(); },
-                   [&](const PlayOn& run) {
-                       continue_run({.config = run.config, .inputs = run.inputs, .until = run.at});
-                       session().set_playing(true);
-                   },
+                   [&](const SaveScenario& file) { save(file.path); },
+                   [&](CopyRun) { copy_run(); },
+                   [&](const RecordFilm& film) { record(film); },
+                   [&](StopFilm) { film_.reset(); },
+                   [&](ReadLesson) { read_lesson(); },
                },
                action);
 }
@@ -77,8 +83,8 @@ void Program::handle(const FileAction& action) {
 // one. Returns whether the desktop shows the dialog.
 bool Program::open_desktop_dialog(Dialog dialog) {
     if (!show_desktop_dialog_) return false;
-    const bool was_open = view_state_.desktop_dialog != Dialog::None;
-    view_state_.desktop_dialog = Dialog::None;
+    const bool was_open = overlays_.desktop_dialog != Dialog::None;
+    overlays_.desktop_dialog = Dialog::None;
     const FileDialogLabels* const labels = file_dialog_labels(dialog);
     if (labels == nullptr) {
         if (was_open) show_desktop_dialog_({.dialog = Dialog::None});
@@ -90,19 +96,19 @@ bool Program::open_desktop_dialog(Dialog dialog) {
                                     .file_type_name = std::string(catalog().get(labels->file_type_name)),
                                     .path = suggested_path(dialog)};
     if (!show_desktop_dialog_(request)) return false;
-    view_state_.dialog = Dialog::None;
-    view_state_.desktop_dialog = dialog;
+    overlays_.dialog = Dialog::None;
+    overlays_.desktop_dialog = dialog;
     return true;
 }
 
 void Program::on_dialog_answer(const FileDialogAnswer& answer) {
-    const Dialog dialog = std::exchange(view_state_.desktop_dialog, Dialog::None);
+    const Dialog dialog = std::exchange(overlays_.desktop_dialog, Dialog::None);
     if (dialog == Dialog::None) return;
     if (answer.answer == FileDialogAnswer::Answer::Chosen)
         return apply(action_of(dialog, with_extension_if_unused(dialog, answer.path, suggested_path(dialog))));
     if (answer.answer == FileDialogAnswer::Answer::Cancelled) return;
     show_desktop_dialog_ = {}; // do not try again: the program's own dialog then appears without delay
-    handle(ViewAction(ShowDialog{dialog}));
+    handle(OverlayAction(ShowDialog{dialog}));
 }
 
 bool Program::open_path(const std::string& path, std::optional<std::size_t> chapter) {
@@ -116,7 +122,7 @@ bool Program::open_path(const std::string& path, std::optional<std::size_t> chap
 bool Program::show_opened(OpenedFile opened, const std::string& path, std::optional<std::size_t> chapter,
                           std::string_view error_key) {
     if (const auto* problem = std::get_if<file::Problem>(&opened)) {
-        show_error(view_state_, error_key, problem_line(path, *problem));
+        show_error(overlays_, error_key, problem_line(path, *problem));
         return false;
     }
     std::visit(raft::Overloaded{
@@ -178,9 +184,9 @@ void Program::open_dropped(const std::vector<std::string>& paths) {
     if (const auto opening = find_opening(features(), &FileTypes::from_paths, paths)) return apply(*opening);
     const bool is_open = open_path(paths.front(), {});
     // Say that the other files were left out, unless there is a more important notice.
-    if (!is_open || paths.size() == 1 || view_state_.notice) return;
+    if (!is_open || paths.size() == 1 || overlays_.notice) return;
     const std::string name = std::filesystem::path(paths.front()).filename().string();
-    show_notice(view_state_,
+    show_notice(overlays_,
                 {.key = "app.first_of", .values = {{"name", name}, {"count", std::to_string(paths.size())}}});
 }
 
@@ -217,15 +223,15 @@ void Program::continue_last_run() {
     if (!last) return;
     continue_run(*last);
     if (const auto problem = play_.autosave.resume(session()))
-        show_error(view_state_, "error.recording", problem->message);
+        show_error(overlays_, "error.recording", problem->message);
 }
 
 void Program::continue_earlier_run(const std::string& path) {
     const auto earlier = AutosaveFile(path).load_last();
-    if (!earlier) return show_error(view_state_, "error.open", path);
+    if (!earlier) return show_error(overlays_, "error.open", path);
     continue_run(*earlier);
     if (const auto problem = play_.autosave.resume_earlier({path, {}}, session()))
-        show_error(view_state_, "error.recording", problem->message);
+        show_error(overlays_, "error.recording", problem->message);
 }
 
 // Continues a saved run at its last moment, paused. All of its inputs can be undone.
@@ -254,16 +260,16 @@ void Program::open_lesson(lesson::CompiledLesson lesson, const std::string& file
     push(std::make_shared<RunScreen>(workspace_,
                                      Document(std::move(lesson), {file, name}, document().speed_of_next_run()), item));
     apply(GoToStep{step});
-    if (!chapter && step > 0 && !view_state_.notice) {
-        show_notice(view_state_, {.key = std::string(kLessonResumedKey),
-                                  .values = {{"beat", std::to_string(step + 1)}, {"count", std::to_string(steps)}}});
+    if (!chapter && step > 0 && !overlays_.notice) {
+        show_notice(overlays_, {.key = std::string(kLessonResumedKey),
+                                .values = {{"beat", std::to_string(step + 1)}, {"count", std::to_string(steps)}}});
     }
     const std::vector<lesson::Defect>& defects = this->lesson()->lesson().defects;
     if (defects.empty()) return;
-    show_notice(view_state_, {.is_error = true,
-                              .key = "error.unsound",
-                              .values = {{"count", std::to_string(defects.size())},
-                                         {"what", defects.front().location + ": " + defects.front().message}}});
+    show_notice(overlays_, {.is_error = true,
+                            .key = "error.unsound",
+                            .values = {{"count", std::to_string(defects.size())},
+                                       {"what", defects.front().location + ": " + defects.front().message}}});
 }
 
 bool Program::is_shipped_file(const std::string& path) const {
@@ -281,7 +287,7 @@ bool Program::is_shipped_file(const std::string& path) const {
 // Shipped files are left out, because the course offers them.
 void Program::add_recent_file(const std::string& path) {
     if (path.empty() || path == "-" || is_shipped_file(path)) return;
-    if (const auto problem = recent_files_.add(path)) show_error(view_state_, "error.settings", problem->message);
+    if (const auto problem = recent_files_.add(path)) show_error(overlays_, "error.settings", problem->message);
 }
 
 void Program::paste_run() {
@@ -298,14 +304,14 @@ void Program::open_pasted_text(std::string_view text) {
     // If the clipboard holds unrelated text, a parse error would not help the user.
     const bool failed = std::holds_alternative<file::Problem>(opened);
     if (failed && !file::looks_like_run(text))
-        return show_notice(view_state_, {.is_error = true, .key = "error.no_run", .values = {}});
+        return show_notice(overlays_, {.is_error = true, .key = "error.no_run", .values = {}});
     show_opened(std::move(opened), "", {}, "error.paste");
 }
 
 void Program::open_link(std::string_view text) {
     auto result = app::open_link(text, workspace_.assets, languages_, features());
     if (const auto* problem = std::get_if<file::Problem>(&result)) {
-        return show_error(view_state_, "error.link", problem_line("", *problem));
+        return show_error(overlays_, "error.link", problem_line("", *problem));
     }
     auto& [link, path, opened] = std::get<OpenedShareLink>(result);
     Settings requested = settings();
@@ -330,7 +336,7 @@ void Program::open_link(std::string_view text) {
         apply(GoTo{*link.at});
     }
     if (link.question) handle(ViewAction(AskWhyNot{link.question}));
-    if (auto notice = notice_about(link)) show_notice(view_state_, std::move(*notice));
+    if (auto notice = notice_about(link)) show_notice(overlays_, std::move(*notice));
 }
 
 } // namespace app

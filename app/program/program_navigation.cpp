@@ -10,6 +10,7 @@ void Program::change_stack(std::size_t count, std::shared_ptr<Screen> added) {
     flush_storage();
     const auto problem = stack_.empty() ? std::nullopt : stack_.back().screen->leave();
     open_desktop_dialog(Dialog::None); // an open file dialog was about the previous screen
+    reset_for_new_screen(overlays_);
     reset_for_new_screen(view_state_);
     stack_.resize(count);
     if (!added) added = drop_obsolete_screens();
@@ -22,7 +23,7 @@ void Program::change_stack(std::size_t count, std::shared_ptr<Screen> added) {
     if (is_on_page()) view_state_.keyboard_focus = false;
     stack_.back().screen->enter();
     update_lecture();
-    if (problem) show_error(view_state_, "error.recording", problem->message);
+    if (problem) show_error(overlays_, "error.recording", problem->message);
 }
 
 // A lecture ends when its screen leaves the stack, or when the user opens a list such as Learn on top of it.
@@ -100,7 +101,7 @@ void Program::open_page(const std::string& parameter) {
     if (parameter.starts_with("place=") && screen_of_place(id)) return push(screen_of_place(id));
     if (parameter.starts_with("topic=")) return apply(ShowTopic{id});
     if (const CourseItem* item = course_.find(parameter)) return apply(course_.action_to_open(*item));
-    show_error(view_state_, "error.link_part", parameter);
+    show_error(overlays_, "error.link_part", parameter);
 }
 
 // Returns the item after the current one in the list from which the user came. That list is the topmost screen that is
@@ -124,7 +125,7 @@ void Program::handle(const NavigationAction& action) {
                    },
                    [&](const ShowPlace& place) { open_page("place=" + place.id); },
                    // Learn and Teach open the topics that exist, so only an unknown one arrives here.
-                   [&](const ShowTopic& topic) { show_error(view_state_, "error.link_part", "topic=" + topic.id); },
+                   [&](const ShowTopic& topic) { show_error(overlays_, "error.link_part", "topic=" + topic.id); },
                    [&](ShowRun) { push(play_.run); },
                    [&](OpenNextItem) {
                        if (const CourseItem* next = next_item()) return apply(course_.action_to_open(*next, 0));

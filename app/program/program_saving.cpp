@@ -12,10 +12,10 @@ namespace app {
 void Program::save() {
     const std::string path = document().replaceable_file();
     if (!path.empty() && !downloads_files_) return save(path);
-    handle(ViewAction(ShowDialog{Dialog::Save}));
+    handle(OverlayAction(ShowDialog{Dialog::Save}));
     const bool has_file_changed_meanwhile = path.empty() && !document().saved_file().empty();
     if (has_file_changed_meanwhile) {
-        show_notice(view_state_, {.key = "app.changed_meanwhile", .values = {{"path", document().saved_file()}}});
+        show_notice(overlays_, {.key = "app.changed_meanwhile", .values = {{"path", document().saved_file()}}});
     }
 }
 
@@ -23,10 +23,10 @@ void Program::save(const std::string& path) {
     file::Scenario scenario = document().session().scenario();
     scenario.now = document().session().now();
     const auto problem = write_whole_file(path, file::write_scenario(scenario));
-    if (problem) return show_error(view_state_, "error.save", path + ": " + problem->message);
+    if (problem) return show_error(overlays_, "error.save", path + ": " + problem->message);
     document().saved_as(path);
-    view_state_.dialog = Dialog::None;
-    show_notice(view_state_, {.key = "app.saved", .values = {{"path", path}}});
+    overlays_.dialog = Dialog::None;
+    show_notice(overlays_, {.key = "app.saved", .values = {{"path", path}}});
     add_recent_file(path);
 }
 
@@ -38,14 +38,14 @@ void Program::offer_file(const OfferTextFile& file) {
 
 void Program::save_offered_file(const std::string& path) {
     if (const auto problem = write_whole_file(path, offered_file_.text))
-        return show_error(view_state_, "error.save", path + ": " + problem->message);
-    view_state_.dialog = Dialog::None;
+        return show_error(overlays_, "error.save", path + ": " + problem->message);
+    overlays_.dialog = Dialog::None;
     if (offered_file_.is_new_lesson) {
         apply(RemoveLessonDraft{});
-        if (open_path(path, /*chapter=*/0)) show_notice(view_state_, {.key = "save_lesson.saved"});
+        if (open_path(path, /*chapter=*/0)) show_notice(overlays_, {.key = "save_lesson.saved"});
         return;
     }
-    show_notice(view_state_, {.key = "app.saved", .values = {{"path", path}}});
+    show_notice(overlays_, {.key = "app.saved", .values = {{"path", path}}});
     apply(TextFileSaved{{}, offered_file_.text, path});
 }
 
@@ -60,7 +60,7 @@ void Program::save_web_page() {
     if (!is_own_lesson) return offer_web_page({title, link.run, link_parameters(link)});
     const std::string& path = document().origin().file;
     const std::optional<std::string> text = path == "-" ? std::nullopt : read_user_file(path);
-    if (!text) return show_notice(view_state_, {.is_error = true, .key = "web_page.no_lesson_file"});
+    if (!text) return show_notice(overlays_, {.is_error = true, .key = "web_page.no_lesson_file"});
     const std::optional<WebPageContent> page = read_web_page(*text);
     offer_web_page(lesson_page_content(title, page ? page->text : *text, path));
 }
@@ -68,7 +68,7 @@ void Program::save_web_page() {
 void Program::offer_web_page(const WebPageContent& content) {
     offered_page_ = content;
     if (!fetch_blank_page_) return complete_web_page();
-    show_notice(view_state_, {.key = "web_page.preparing"});
+    show_notice(overlays_, {.key = "web_page.preparing"});
     fetch_blank_page_();
 }
 
@@ -78,8 +78,8 @@ void Program::complete_web_page() {
     const std::filesystem::path blank_page = blank_page_path(workspace_.assets);
     if (auto html = make_web_page(blank_page, *content))
         return offer_file({file_stem(content->title) + ".html", std::move(*html)});
-    if (fetch_blank_page_) return show_notice(view_state_, {.is_error = true, .key = "web_page.not_served"});
-    show_error(view_state_, "error.no_blank_page", blank_page.string());
+    if (fetch_blank_page_) return show_notice(overlays_, {.is_error = true, .key = "web_page.not_served"});
+    show_error(overlays_, "error.no_blank_page", blank_page.string());
 }
 
 // A browser translates only pages that have an address, so a page that is served is preferred to a generated one.
@@ -97,7 +97,7 @@ void Program::read_lesson() {
 
 void Program::copy_run() {
     ImGui::SetClipboardText(file::write_compactly(document().session().scenario()).c_str());
-    show_notice(view_state_, {.key = "app.copied", .values = {}});
+    show_notice(overlays_, {.key = "app.copied", .values = {}});
 }
 
 PictureContents Program::picture_contents() const {
@@ -120,18 +120,18 @@ void Program::export_picture(const ExportPicture& picture) {
             ? export_of(style(), view_state_, moment, contents)
             : PictureExport{{screen().picture(style(), {0, 0, kPictureWidth, kPictureHeight})}, theme().background};
     if (const auto error = write_export(picture_export, picture.path, paint_png_, catalog())) {
-        return show_error(view_state_, "error.export", picture.path + ": " + *error);
+        return show_error(overlays_, "error.export", picture.path + ": " + *error);
     }
-    view_state_.dialog = Dialog::None;
-    show_notice(view_state_, {.key = "app.exported", .values = {{"path", picture.path}}});
+    overlays_.dialog = Dialog::None;
+    show_notice(overlays_, {.key = "app.exported", .values = {{"path", picture.path}}});
 }
 
 void Program::record(const RecordFilm& film) {
     if (!film_writer_factory_)
-        return show_error(view_state_, "error.export", std::string(catalog().get("film.unavailable")));
+        return show_error(overlays_, "error.export", std::string(catalog().get("film.unavailable")));
     auto writer = film_writer_factory_(
         {.path = film.path, .width = kPictureWidth, .height = kPictureHeight, .background = theme().background});
-    if (const auto* error = std::get_if<std::string>(&writer)) return show_error(view_state_, "error.export", *error);
+    if (const auto* error = std::get_if<std::string>(&writer)) return show_error(overlays_, "error.export", *error);
     const Session& session = document().session();
     history::Run run(session.run().config(), session.run().inputs(session.position().branch).to_vector());
     const bool is_slowed = settings().slow_motion && !document().lesson_in_control();
@@ -141,19 +141,19 @@ void Program::record(const RecordFilm& film) {
     const bool is_too_long = film_kind(film.path) == FilmKind::Gif && seconds > kMaxGifSeconds + 1;
     if (!is_too_long) return;
     film_.reset(); // slow motion made it longer than the form could predict
-    show_error(view_state_, "film.too_long_gif", film.path);
+    show_error(overlays_, "film.too_long_gif", film.path);
 }
 
 void Program::continue_recording() {
-    if (view_state_.dialog != Dialog::Film) return film_.reset(); // the dialog was closed
+    if (overlays_.dialog != Dialog::Film) return film_.reset(); // the dialog was closed
     auto error = film_->record_frames(style(), view_state_, picture_contents());
     if (!error && !film_->complete()) return;
     if (!error) error = film_->finish();
     const std::string path = film_->path();
     film_.reset();
-    if (error) return show_error(view_state_, "error.export", path + ": " + *error);
-    view_state_.dialog = Dialog::None;
-    show_notice(view_state_, {.key = "app.exported", .values = {{"path", path}}});
+    if (error) return show_error(overlays_, "error.export", path + ": " + *error);
+    overlays_.dialog = Dialog::None;
+    show_notice(overlays_, {.key = "app.exported", .values = {{"path", path}}});
 }
 
 } // namespace app

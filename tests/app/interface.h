@@ -86,6 +86,7 @@ class Interface {
     app::Program& program() { return *program_; }
     app::Session& session() { return program_->session(); }
     const sim::World& world() { return session().world(); }
+    const app::Overlays& overlays() const { return program_->overlays(); }
     const app::ViewState& view_state() const { return program_->view_state(); }
     // Applies the action as if a panel had requested it, and draws a few frames.
     void apply(const app::Action& action);

@@ -7,6 +7,7 @@
 #include <cmath>
 #include <string>
 
+#include "app/framework/overlays.h"
 #include "app/framework/ui/widgets.h"
 
 namespace app {

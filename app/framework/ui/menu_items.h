@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "app/framework/action.h"
+#include "app/framework/overlays.h"
 #include "app/framework/ui/style.h"
 
 namespace app {

@@ -63,7 +63,7 @@ bool PageScreen::apply(const Action& action, Actions& consequences) {
 std::optional<std::size_t> typed_digit(const PageContext& context) {
     if (context.keys.choice) return *context.keys.choice + 1;
     // The keys 1 to 9 arrive as commands. The key 0 has no command, so it is read from Dear ImGui.
-    if (context.window.dialog == Dialog::None && ImGui::GetIO().InputQueueCharacters.contains('0')) return 0;
+    if (context.window.overlays.dialog == Dialog::None && ImGui::GetIO().InputQueueCharacters.contains('0')) return 0;
     return std::nullopt;
 }
 

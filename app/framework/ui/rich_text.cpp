@@ -7,6 +7,7 @@
 #include <string>
 
 #include "app/framework/action.h"
+#include "app/framework/overlays.h"
 #include "app/framework/text/text_analysis.h"
 #include "app/framework/ui/style.h"
 #include "app/framework/ui/widgets.h"

@@ -14,10 +14,10 @@ struct WindowContext {
     const Settings& settings;
     const Course& course;
     const LessonLibrary& lessons;
+    const Overlays& overlays;
     std::span<const RecentFile> recent_files;
     const CourseItem* next_item = nullptr; // follows the item that the screen plays; may be null
     int visit = 0;                         // the number of the screen's entry in the stack
-    Dialog dialog = Dialog::None;          // is open in front of the screen
     double seconds = 0;                    // since the last frame
     bool is_lecture_item = false;          // see Screen::lecture
 

@@ -8,6 +8,7 @@
 #include "app/framework/ui/widgets.h"
 #include "app/homework/review.h"
 #include "app/homework/teaching.h"
+#include "app/play/lesson/lesson_actions.h"
 #include "app/practice/assignment_files.h"
 #include "app/practice/practice_text.h"
 #include "app/practice/ui/task_screen.h"

@@ -11,6 +11,7 @@
 #include "app/framework/ui/widgets.h"
 #include "app/lab/lab_text.h"
 #include "app/lab/ui/setting_controls.h"
+#include "app/play/session/run_actions.h"
 #include "app/play/text/spoken_text.h"
 #include "app/play/ui/shared/shortcuts.h"
 #include "raft/lab/trials_csv.h"

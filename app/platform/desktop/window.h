@@ -12,7 +12,7 @@
 
 #include <imgui.h>
 
-#include "app/framework/action.h"
+#include "app/framework/settings_actions.h"
 #include "render/paint/paint.h"
 #include "render/paint/png.h"
 #include "render/scene/scene.h"

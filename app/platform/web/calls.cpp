@@ -60,7 +60,7 @@ EMSCRIPTEN_KEEPALIVE void raftarium_pointer(Page* page, float x, float y, bool t
 }
 
 EMSCRIPTEN_KEEPALIVE bool raftarium_menu_open(Page* page) {
-    return page->program().view_state().menu_open;
+    return page->program().overlays().menu_open;
 }
 
 EMSCRIPTEN_KEEPALIVE void raftarium_close_menus(Page* page) {
@@ -71,7 +71,8 @@ EMSCRIPTEN_KEEPALIVE void raftarium_close_menus(Page* page) {
 // Returns whether Escape would close or cancel anything.
 EMSCRIPTEN_KEEPALIVE bool raftarium_closes(Page* page) {
     const app::ViewState& view_state = page->program().view_state();
-    const bool has_overlay = view_state.dialog != app::Dialog::None || view_state.menu_open ||
+    const app::Overlays& overlays = page->program().overlays();
+    const bool has_overlay = overlays.dialog != app::Dialog::None || overlays.menu_open ||
                              (view_state.panel_collapsed && view_state.panel_revealed);
     const bool has_focus = view_state.keyboard_focus || ImGui::GetIO().WantTextInput;
     const bool has_selection = view_state.selected || view_state.zoomed_node || view_state.compared_branch;
@@ -151,7 +152,8 @@ EMSCRIPTEN_KEEPALIVE const char* raftarium_stage(Page* page, float scale) {
 // Returns whether Tab currently moves between the program's controls.
 EMSCRIPTEN_KEEPALIVE bool raftarium_uses_tab(Page* page) {
     const app::ViewState& view_state = page->program().view_state();
-    return view_state.dialog != app::Dialog::None || view_state.menu_open || view_state.keyboard_focus ||
+    const app::Overlays& overlays = page->program().overlays();
+    return overlays.dialog != app::Dialog::None || overlays.menu_open || view_state.keyboard_focus ||
            page->program().is_on_page() || ImGui::GetIO().WantTextInput;
 }
 

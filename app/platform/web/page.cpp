@@ -95,7 +95,7 @@ void Page::update_page() {
     mirror_.update(program_.accessibility());
     script::update_page(ImGui::GetMouseCursor(), ImGui::GetIO().WantTextInput, program_.window_title(),
                         program_.settings().language);
-    const std::optional<Notice>& notice = program_.view_state().notice;
+    const std::optional<Notice>& notice = program_.overlays().notice;
     ScreenReaderText text{program_.screen_reader_text(), notice ? text_of(*notice, program_.catalog()) : std::string()};
     if (text != screen_reader_text_) script::announce(text.status, text.notice);
     screen_reader_text_ = std::move(text);

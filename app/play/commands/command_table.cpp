@@ -6,8 +6,10 @@
 #include "app/play/commands/cluster_commands.h"
 #include "app/play/commands/message_commands.h"
 #include "app/play/commands/step_commands.h"
+#include "app/play/lesson/lesson_actions.h"
 #include "app/play/panel_data/branch_data.h"
 #include "app/play/session/branch_tree.h"
+#include "app/play/session/run_actions.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/transfer_obstacle.h"
 #include "render/scene/format.h"
@@ -26,7 +28,7 @@ Outcome only_if(bool available, Action action, std::string_view why_not) {
 
 template <Dialog kDialog>
 Outcome open_or_close(const CommandState& state) {
-    return {{ShowDialog{state.view_state.dialog == kDialog ? Dialog::None : kDialog}}};
+    return {{ShowDialog{state.overlays.dialog == kDialog ? Dialog::None : kDialog}}};
 }
 
 // Presses the highlighted button. In a run without a lesson, that is the one on the card of a message, or Next if the
@@ -64,7 +66,7 @@ Outcome go_forward(const CommandState& state) {
 }
 
 Outcome go_backward(const CommandState& state) {
-    if (state.view_state.dialog == Dialog::ShowOfHands) return {{ShowDialog{Dialog::None}}};
+    if (state.overlays.dialog == Dialog::ShowOfHands) return {{ShowDialog{Dialog::None}}};
     if (steps_freely(state)) return previous_event(state);
     return state.is_repeat ? Outcome{} : lesson_back(state);
 }
@@ -246,7 +248,7 @@ Outcome select_all(const CommandState& state) {
 
 // During keyboard navigation, the focused item handles the key itself.
 Outcome open_menu(const CommandState& state) {
-    if (state.view_state.keyboard_focus || state.view_state.menu_open) return {};
+    if (state.view_state.keyboard_focus || state.overlays.menu_open) return {};
     return {{OpenMenu{state.view_state.selected}}};
 }
 
@@ -316,11 +318,11 @@ Outcome escape(const CommandState& state) {
     const ViewState& view_state = state.view_state;
     if (view_state.drawing) return {}; // the gesture handles the key itself
     if (state.session.progress() && view_state.seeking_for >= kSeekProgressDelay) return {{CancelSeek{}}};
-    if (view_state.dialog != Dialog::None || view_state.desktop_dialog != Dialog::None)
+    if (state.overlays.dialog != Dialog::None || state.overlays.desktop_dialog != Dialog::None)
         return {{ShowDialog{Dialog::None}}};
     if (state.is_on_page) return state.is_in_lecture ? Outcome{} : Outcome{{GoBack{}}}; // clickers send Esc
     if (view_state.keyboard_focus) return {{LeaveKeyboardFocus{}}};
-    if (view_state.open_message() != 0 && !view_state.card_open && !view_state.menu_open) return {{OpenMessage{}}};
+    if (view_state.open_message() != 0 && !view_state.card_open && !state.overlays.menu_open) return {{OpenMessage{}}};
     if (view_state.compared_branch) return {{Compare{}}};
     if (view_state.zoomed_node) return {{ZoomToNode{}}};
     if (view_state.panel_collapsed && view_state.panel_revealed) return {{ClosePanel{}}};

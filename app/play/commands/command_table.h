@@ -110,6 +110,7 @@ struct CommandState {
     const Session& session;
     const sim::World& world; // at the session's current time
     const ViewState& view_state;
+    const Overlays& overlays;
     // The open lesson, if it is shown. The run's own menus and buttons leave it null: they control the run, and the
     // lesson's card has its own buttons.
     const LessonPlayer* lesson = nullptr;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/play/commands/message_commands.h"
+#include "app/play/lesson/lesson_actions.h"
 #include "raft/core/reflection.h"
 
 namespace app {

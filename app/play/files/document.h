@@ -6,10 +6,11 @@
 #include <string>
 #include <string_view>
 
-#include "app/framework/action.h"
 #include "app/framework/user_files.h"
+#include "app/play/lesson/lesson_actions.h"
 #include "app/play/lesson/lesson_player.h"
 #include "app/play/session/session.h"
+#include "app/play/session/view_actions.h"
 
 namespace app {
 

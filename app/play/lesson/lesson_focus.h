@@ -8,6 +8,7 @@
 
 #include "app/framework/action.h"
 #include "app/framework/lesson_parts.h"
+#include "app/framework/tab.h"
 #include "app/play/lesson/lesson_player.h"
 #include "raft/lesson/lesson.h"
 #include "raft/sim/world.h"

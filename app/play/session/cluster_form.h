@@ -9,7 +9,7 @@
 #include <string_view>
 #include <variant>
 
-#include "app/framework/action.h"
+#include "app/framework/overlays.h"
 #include "raft/core/node.h"
 #include "raft/sim/config.h"
 #include "raft/sim/presets.h"

@@ -10,7 +10,8 @@
 #include <variant>
 #include <vector>
 
-#include "app/framework/action.h"
+#include "app/framework/overlays.h"
+#include "app/play/session/session_actions.h"
 #include "raft/check/verdict.h"
 #include "raft/history/highlights.h"
 #include "raft/history/rule_usage.h"

@@ -8,7 +8,8 @@
 #include <variant>
 #include <vector>
 
-#include "app/framework/action.h"
+#include "app/framework/overlays.h"
+#include "app/play/session/run_actions.h"
 #include "app/play/session/slow_motion.h"
 #include "app/system/media_writer.h"
 #include "raft/history/run.h"

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "app/framework/action.h"
+#include "app/play/session/view_actions.h"
 #include "raft/sim/world.h"
 
 namespace app {

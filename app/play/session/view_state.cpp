@@ -16,8 +16,6 @@ constexpr sim::Time kMaxVisibleSpan = sim::kLatest + sim::kLatest / 10; // the l
 // The playhead's position during playback, as a fraction of the width: mostly past, with some space for later events.
 constexpr double kPlayheadPosition = 0.92;
 
-constexpr double kNoticeSeconds = 8;
-
 void set_time_range(ViewState& view_state, const ShowTimeRange& range) {
     const sim::Time span = std::clamp(range.to - range.from, kMinVisibleSpan, kMaxVisibleSpan);
     view_state.visible_from = std::clamp<sim::Time>(range.from, 0, sim::kLatest);
@@ -210,8 +208,6 @@ void apply(ViewState& view_state, const ViewAction& action) {
             [&](const ExplainEvent& event) { view_state.explained_event = event.number; },
             [&](ShowNextTab) { show_next_tab(view_state); },
             [&](ClosePanel) { view_state.panel_revealed = false; },
-            [&](const ShowDialog& show) { view_state.dialog = show.dialog; },
-            [&](const ShowHelpPage& show) { view_state.help_page = show.page; },
             [&](const PressedKey& pressed) {
                 view_state.pressed_key = pressed;
                 view_state.seconds_since_key_press = 0;
@@ -238,7 +234,6 @@ void apply(ViewState& view_state, const ViewAction& action) {
                 view_state.log_table = show.visible;
                 if (!show.visible) set_open_message(view_state, {}); // the card needs the table
             },
-            [&](BlankScreen) { view_state.is_blank = true; },
             [&](ToggleVariables) {
                 view_state.shows_variables = !view_state.shows_variables || !view_state.shows_log_table;
                 if (!view_state.shows_log_table) view_state.log_table = true;
@@ -261,26 +256,19 @@ void apply(ViewState& view_state, const ViewAction& action) {
             },
             [&](const Compare& compare) {
                 view_state.compared_branch = compare.branch;
-                if (compare.branch) view_state.notice.reset(); // the notice may offer to show the same branch
                 if (compare.branch) view_state.exchange.clear();
                 // A selected message belonged only to the other branch.
                 if (view_state.selected_in == Picture::ComparisonStage && is_message(view_state.selected))
                     view_state.selected.reset();
             },
             [&](const SelectNext& next) { view_state.selected_next = next.input; },
-            [&](DismissNotice) { view_state.notice.reset(); },
             [&](DismissHint) { view_state.hint_closed = true; },
-            [&](const ShowNotice& show) { show_notice(view_state, show.notice); },
             [&](const HideClients& hide) {
                 view_state.hidden_clients.insert(view_state.hidden_clients.end(), hide.clients.begin(),
                                                  hide.clients.end());
             },
             [&](ShowAllClients) { view_state.hidden_clients.clear(); },
-            [&](const SetLineTool& set) {
-                // Once the line is started, the instructions for drawing it are obsolete.
-                if (set.tool == LineTool::None) view_state.notice.reset();
-                view_state.line_tool = set.tool;
-            },
+            [&](const SetLineTool& set) { view_state.line_tool = set.tool; },
             [&](const HoldRequest& hold) {
                 view_state.held_requests.push_back(hold.form);
                 view_state.is_hold_newest = true;
@@ -290,23 +278,10 @@ void apply(ViewState& view_state, const ViewAction& action) {
         action);
 }
 
-void show_notice(ViewState& view_state, Notice notice) {
-    view_state.notice = std::move(notice);
-    view_state.notice_age = 0;
-}
-
-void show_error(ViewState& view_state, std::string_view key, const std::string& message) {
-    show_notice(view_state, {.is_error = true, .key = std::string(key), .values = {{"what", message}}});
-}
-
 void tick(ViewState& view_state, double seconds) {
     if (view_state.hovered) view_state.hovered_for += seconds;
     view_state.seconds_unchanged += seconds;
     view_state.seconds_since_key_press += seconds;
-    // A notice does not age while the seek progress is shown in its place.
-    if (!view_state.notice || view_state.seeking_for >= kSeekProgressDelay) return;
-    view_state.notice_age += seconds;
-    if (view_state.notice->expires && view_state.notice_age >= kNoticeSeconds) view_state.notice.reset();
 }
 
 double seconds_until_view_change(const ViewState& view_state) {
@@ -315,8 +290,6 @@ double seconds_until_view_change(const ViewState& view_state) {
     if (view_state.hovered && view_state.hovered_for < kHoverDelay) soonest = kHoverDelay - view_state.hovered_for;
     if (view_state.seconds_since_key_press < kKeyDisplaySeconds)
         soonest = std::min(soonest, kKeyDisplaySeconds - view_state.seconds_since_key_press);
-    if (view_state.notice && view_state.notice->expires)
-        soonest = std::min(soonest, kNoticeSeconds - view_state.notice_age);
     return soonest;
 }
 
@@ -390,11 +363,7 @@ void sync_with_session(ViewState& view_state, const Session& session) {
         view_state.menu.reset();
         view_state.expanded.clear();
         drop_missing_nodes(view_state, session.world());
-        if (view_state.notice && view_state.notice->offer == Notice::Offer::UserBranch) view_state.notice.reset();
     }
-    // After an undo or a return to the lesson, there is nothing to restore.
-    const bool offers_restore = view_state.notice && view_state.notice->offer == Notice::Offer::ReplacedBranch;
-    if (offers_restore && session.undo_history().dropped_actions() == 0) view_state.notice.reset();
     const bool compared_branch_exists = view_state.compared_branch && session.run().has(*view_state.compared_branch);
     if (!compared_branch_exists || *view_state.compared_branch == session.position().branch)
         view_state.compared_branch.reset();
@@ -414,10 +383,7 @@ void sync_with_session(ViewState& view_state, const Session& session) {
 
 void reset_for_new_screen(ViewState& view_state) {
     static_cast<RunView&>(view_state) = {};
-    view_state.dialog = Dialog::None;
-    view_state.desktop_dialog = Dialog::None;
     view_state.drawing = false;
-    view_state.is_blank = false;
     view_state.seeking_for = 0;
     view_state.message_filter.nodes = {};
 }

@@ -1,4 +1,4 @@
-// The state of the view: the selection, the open tab and dialog, and the timeline's range. None of it changes the
+// The state of the view: the selection, the open tab, and the timeline's range. None of it changes the
 // world, and none of it is saved.
 #pragma once
 
@@ -51,22 +51,15 @@ struct RunView {
     bool is_hold_newest = false;            // the user has made no input since the last held request
     std::vector<render::HiddenClient> hidden_clients;
     bool hint_closed = false; // the user has dismissed the scenario's hint
-    std::optional<Notice> notice;
-    double notice_age = 0; // seconds
 };
 
 struct ViewState : RunView {
-    bool drawing = false;   // the user was drawing a line or dragging the value when the last frame ended
-    bool menu_open = false; // some menu or list was open when the last frame ended
+    bool drawing = false; // the user was drawing a line or dragging the value when the last frame ended
     Tab tab = Tab::Events;
     TabSet tabs = TabSet::all(); // the panel's tabs, as of the last frame
     int question_count = 0;      // the number of questions asked so far
-    Dialog dialog = Dialog::None;
-    Dialog desktop_dialog = Dialog::None; // the native dialog that is open in a separate window
-    std::optional<HelpPage> help_page;    // the page that the user chose
-    PressedKey pressed_key;               // the last key pressed
+    PressedKey pressed_key;      // the last key pressed
     double seconds_since_key_press = kKeyDisplaySeconds;
-    bool is_blank = false; // see BlankScreen
     bool minor_events = false;
     StepKind step_kind = StepKind::Election;          // the kind of event that Shift+arrow steps to
     std::optional<raft::Rule> expanded_rule;          // in the summary of Figure 2
@@ -122,13 +115,10 @@ ShowTimeRange full_time_range(const Session& session);
 
 void apply(ViewState& view_state, const ViewAction& action);
 
-void show_notice(ViewState& view_state, Notice notice);
-void show_error(ViewState& view_state, std::string_view key, const std::string& message);
-
 // The seconds after which a seek shows its progress. Most seeks finish sooner.
 inline constexpr double kSeekProgressDelay = 0.25;
 
-// Lets real time pass, so that tooltips appear and notices expire.
+// Lets real time pass, so that tooltips appear.
 void tick(ViewState& view_state, double seconds);
 
 // Returns the seconds until tick() changes something visible, or infinity if it never does.
@@ -138,7 +128,7 @@ double seconds_until_view_change(const ViewState& view_state);
 // not apply to another branch.
 void sync_with_session(ViewState& view_state, const Session& session);
 
-// Resets the state that refers to the open run, and closes any dialog.
+// Resets the state that refers to the open run.
 void reset_for_new_screen(ViewState& view_state);
 
 } // namespace app

@@ -27,7 +27,7 @@ bool covers_node_or_log(const render::Scene& scene, render::Rect rect) {
 
 NoticePlacement::NoticePlacement(const Style& style, const RunContext& run, render::Rect stage)
     : style_(style),
-      context_{run.view_state, &run},
+      context_{run.window.overlays, &run},
       stage_(stage),
       usual_area_{stage.x, notice_covers_bar(style) ? 0 : stage.y, stage.width, stage.height},
       usual_plan_(plan_notice(style, context_, stage.width)),

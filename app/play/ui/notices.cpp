@@ -29,12 +29,12 @@ constexpr float kProgressBarHeight = 0.22F;
 // During a long seek, the progress is shown instead of the notice.
 bool shows_progress(const NoticeContext& context) {
     return context.run != nullptr && context.run->session.progress() &&
-           context.view_state.seeking_for >= kSeekProgressDelay;
+           context.run->view_state.seeking_for >= kSeekProgressDelay;
 }
 
 std::string notice_text(const Style& style, const NoticeContext& context) {
     if (!shows_progress(context))
-        return context.view_state.notice ? text_of(*context.view_state.notice, style.catalog) : std::string();
+        return context.overlays.notice ? text_of(*context.overlays.notice, style.catalog) : std::string();
     const Session::Progress progress = *context.run->session.progress();
     return style.catalog.fill(progress.is_search ? "app.looks_ahead" : "app.way",
                               {{"now", seconds_text(progress.now)}, {"goal", seconds_text(progress.to)}});
@@ -43,8 +43,8 @@ std::string notice_text(const Style& style, const NoticeContext& context) {
 // Returns the catalog key of the button's label, or an empty string if there is no button.
 std::string_view button_key(const NoticeContext& context) {
     if (shows_progress(context)) return "app.stop_here";
-    if (!context.view_state.notice) return {};
-    switch (context.view_state.notice->offer) {
+    if (!context.overlays.notice) return {};
+    switch (context.overlays.notice->offer) {
         case Notice::Offer::ReplacedBranch: return "app.bring_back";
         case Notice::Offer::UserBranch: return "app.own_future";
         case Notice::Offer::None: break;
@@ -150,7 +150,7 @@ void notice_buttons(const Style& style, const NoticeContext& context, Actions& a
 // Puts the notice above an open dialog, which dims the rest of the window, but below menus.
 void raise_notice_window(const NoticeContext& context) {
     const auto& popups = ImGui::GetCurrentContext()->OpenPopupStack;
-    if (!context.view_state.menu_open) {
+    if (!context.overlays.menu_open) {
         ImGui::BringWindowToDisplayFront(ImGui::GetCurrentWindow());
     } else if (!popups.empty() && popups.front().Window != nullptr) {
         ImGui::BringWindowToDisplayBehind(ImGui::GetCurrentWindow(), popups.front().Window);
@@ -187,7 +187,7 @@ std::optional<NoticePlan> plan_notice(const Style& style, const NoticeContext& c
 void notice_card(const Style& style, const NoticeContext& context, const NoticePlan& plan, ImVec2 anchor,
                  Actions& actions) {
     const float em = style.em;
-    const bool is_error = !shows_progress(context) && context.view_state.notice && context.view_state.notice->is_error;
+    const bool is_error = !shows_progress(context) && context.overlays.notice && context.overlays.notice->is_error;
     ImGui::SetNextWindowPos({std::round(anchor.x - plan.card_width / 2), std::round(anchor.y + em * kNoticeMargin)});
     ImGui::SetNextWindowSize({plan.card_width, plan.card_height});
     ImGui::SetNextWindowBgAlpha(1);

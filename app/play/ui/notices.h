@@ -13,7 +13,7 @@
 namespace app {
 
 struct NoticeContext {
-    const ViewState& view_state;
+    const Overlays& overlays;
     const RunContext* run = nullptr; // null on a page
 };
 

@@ -64,9 +64,11 @@ bool RunScreen::show_next_step(Actions& consequences) {
     }
     const Session& session = document_.session();
     if (!has_stop_before_end()) return false;
-    append(consequences,
-           next_event(
-               {.session = session, .world = session.world(), .view_state = view_state_, .message = data_.message}));
+    append(consequences, next_event({.session = session,
+                                     .world = session.world(),
+                                     .view_state = view_state_,
+                                     .overlays = overlays_,
+                                     .message = data_.message}));
     return true;
 }
 
@@ -74,7 +76,7 @@ bool RunScreen::show_previous_step(Actions& consequences) {
     const Session& session = document_.session();
     if (lesson() == nullptr) {
         if (session.now() == 0) return false;
-        append(consequences, previous_event({session, session.world(), view_state_}));
+        append(consequences, previous_event({session, session.world(), view_state_, overlays_}));
         return true;
     }
     // A press too many skips a question, so one press back asks it again.

@@ -217,7 +217,7 @@ void RunLayout::lay_out_card() {
                             [this](const auto& plan) {
                                 lesson_card(style_, context_, plan, focus_request_ == Region::LessonCard, actions_);
                             });
-    if (context_.view_state.dialog == Dialog::ShowOfHands && context_.lesson->is_asking()) {
+    if (context_.window.overlays.dialog == Dialog::ShowOfHands && context_.lesson->is_asking()) {
         card = make_strip("###hands_window", memory_.hands_dialog.plan(style_, context_, space, card_plan),
                           style_.theme.surface, beside ? Edge::Left : Edge::Top,
                           [this](const auto& plan) { memory_.hands_dialog.show(style_, context_, plan, actions_); });
@@ -336,7 +336,7 @@ std::optional<Region> RunLayout::next_focused_region() {
     if (!view_state.keyboard_focus) focused.reset();
     if (view_state.focus == ViewState::Focus::Unchanged) return std::nullopt;
     // Close open menus, or they would swallow the next key press.
-    if (view_state.dialog == Dialog::None && !ImGui::GetCurrentContext()->OpenPopupStack.empty()) {
+    if (context_.window.overlays.dialog == Dialog::None && !ImGui::GetCurrentContext()->OpenPopupStack.empty()) {
         ImGui::ClosePopupToLevel(0, false);
     }
     // Dear ImGui shows the navigation cursor only after it has moved, and puts it back on the last focused control when
@@ -461,7 +461,7 @@ float RunLayout::draw_unusual_settings(float width) {
     auto labels = unusual_settings(context_.world, style_.catalog);
     if (manual_mode_) std::erase(labels, style_.text("conditions.by_hand")); // the manual mode bar shows this
     const bool is_covered_by_notice =
-        !notice_covers_bar(style_) && plan_notice(style_, {context_.view_state, &context_}, width);
+        !notice_covers_bar(style_) && plan_notice(style_, {context_.window.overlays, &context_}, width);
     if (is_covered_by_notice) labels.clear();
     return std::max(reserved_height, unusual_settings_line(style_, labels, width));
 }
@@ -527,9 +527,9 @@ ScreenLayout RunLayout::draw() {
         y = rect.bottom();
     }
     const bool is_asking = context_.lesson != nullptr && context_.lesson->is_asking();
-    if (context_.view_state.dialog == Dialog::ShowOfHands && !is_asking)
+    if (context_.window.overlays.dialog == Dialog::ShowOfHands && !is_asking)
         actions_.emplace_back(ShowDialog{Dialog::None});
-    claim_tab_key(context_.view_state);
+    claim_tab_key(context_.view_state, context_.window.overlays);
     return {notice_area_, focus_request_ == Region::TopBar};
 }
 

@@ -1,6 +1,8 @@
 #include "app/play/ui/run_menu.h"
 
+#include "app/play/lesson/lesson_actions.h"
 #include "app/play/panel_data/branch_data.h"
+#include "app/play/session/run_actions.h"
 #include "app/play/ui/shared/faults_menu.h"
 #include "app/play/ui/shared/tab_bar.h"
 #include "app/play/ui/timeline/time_bar.h"

@@ -35,7 +35,8 @@ std::string reason_key(sim::Situation situation) {
 
 // A held request waits at a node until that node's side of a partition has a leader. It is discarded if the side is
 // reconnected first, because it would then overwrite the other side's value.
-void discard_requests_of_healed_sides(ViewState& view_state, const sim::Groups& before, const sim::World& world) {
+void discard_requests_of_healed_sides(ViewState& view_state, Overlays& overlays, const sim::Groups& before,
+                                      const sim::World& world) {
     const sim::Groups after = sim::groups_of(world);
     const auto is_healed = [&](const RequestForm& form) {
         const auto side_size = [&](const sim::Groups& groups) {
@@ -45,7 +46,15 @@ void discard_requests_of_healed_sides(ViewState& view_state, const sim::Groups& 
         return after.count < before.count && side_size(after) > side_size(before);
     };
     if (std::erase_if(view_state.held_requests, is_healed) > 0)
-        show_notice(view_state, {.key = "gesture.not_sent", .values = {}});
+        show_notice(overlays, {.key = "gesture.not_sent", .values = {}});
+}
+
+bool outdates_notice(const Action& action) {
+    // The notice may offer to show the same branch.
+    if (const auto* compare = action.get_if<Compare>()) return compare->branch.has_value();
+    // Once the line is started, the instructions for drawing it are obsolete.
+    const auto* set = action.get_if<SetLineTool>();
+    return set != nullptr && set->tool == LineTool::None;
 }
 
 } // namespace
@@ -53,6 +62,7 @@ void discard_requests_of_healed_sides(ViewState& view_state, const sim::Groups& 
 RunScreen::RunScreen(const Workspace& workspace, Document document, const CourseItem* item)
     : Screen(workspace),
       view_state_(play_state(workspace).view_state),
+      overlays_(workspace.overlays),
       document_(std::move(document)),
       item_(item),
       end_(document_.session().end()),
@@ -66,10 +76,9 @@ std::string RunScreen::place() const {
 
 void RunScreen::enter() {
     static_cast<RunView&>(view_state_) = kept_view_;
-    view_state_.notice.reset();
     app::apply(view_state_, kept_range_);
     play_state(workspace()).autosave.refresh_earlier(document_.session());
-    sync_with_session(view_state_, document_.session());
+    sync_view();
 }
 
 // Saves the run with its current time, so that the user can continue it from there.
@@ -210,10 +219,10 @@ void RunScreen::tick(const Style& style, double seconds) {
     session.set_plays_steps(!style.reduced_motion);
     session.tick(seconds, frozen() ? 0 : speed(),
                  frame_limit(session.speed(), slow_motion(), stop_interval(), document_.speed_factor()));
-    discard_requests_of_healed_sides(view_state_, groups, session.world());
+    discard_requests_of_healed_sides(view_state_, overlays_, groups, session.world());
     advance_lesson(seconds);
-    if (auto notice = session.take_notice()) show_notice(view_state_, std::move(*notice));
-    sync_with_session(view_state_, session);
+    if (auto notice = session.take_notice()) show_notice(overlays_, std::move(*notice));
+    sync_view();
     send_held_requests();
     const bool is_at_rest =
         !session.playing() && session.step() == nullptr && session.settled() && !ImGui::IsAnyMouseDown();
@@ -225,12 +234,23 @@ void RunScreen::tick(const Style& style, double seconds) {
     dismiss_outdated_refusal();
 }
 
+// Updates the view after a change to the run, and dismisses a notice whose button has lost its meaning.
+void RunScreen::sync_view() {
+    const Session& session = document_.session();
+    std::optional<Notice>& notice = overlays_.notice;
+    const Notice::Offer offer = notice ? notice->offer : Notice::Offer::None;
+    if (offer == Notice::Offer::UserBranch && view_state_.inputs_identity != session.identity()) notice.reset();
+    // After an undo or a return to the lesson, there is nothing to restore.
+    if (offer == Notice::Offer::ReplacedBranch && session.undo_history().dropped_actions() == 0) notice.reset();
+    sync_with_session(view_state_, session);
+}
+
 // A notice that says why a command is unavailable disappears when that reason no longer holds.
 void RunScreen::dismiss_outdated_refusal() {
-    std::optional<Notice>& notice = view_state_.notice;
+    std::optional<Notice>& notice = overlays_.notice;
     if (!notice || !notice->refused) return;
     const Session& session = document_.session();
-    const CommandState state{session, session.world(), view_state_, lesson(), data_.why, {}, notice->digit};
+    const CommandState state{session, session.world(), view_state_, overlays_, lesson(), data_.why, {}, notice->digit};
     const Notice current_reason = outcome_of(*notice->refused, state).why_not.value_or(Notice{});
     if (current_reason.key != notice->key) notice.reset();
 }
@@ -360,8 +380,8 @@ void RunScreen::advance_lesson(double seconds) {
 
 // The run is frozen while a dialog other than the help is open: the user saves or exports this moment.
 bool RunScreen::frozen() const {
-    return view_state_.desktop_dialog != Dialog::None ||
-           (view_state_.dialog != Dialog::None && view_state_.dialog != Dialog::Help);
+    return overlays_.desktop_dialog != Dialog::None ||
+           (overlays_.dialog != Dialog::None && overlays_.dialog != Dialog::Help);
 }
 
 // A question appeared or disappeared: move the keyboard focus to the card.
@@ -386,7 +406,7 @@ double RunScreen::seconds_until_change() const {
 
 void RunScreen::idle(double seconds) {
     advance_lesson(seconds);
-    sync_with_session(view_state_, document_.session());
+    sync_view();
 }
 
 bool RunScreen::apply(const Action& action, Actions& consequences) {
@@ -404,7 +424,7 @@ bool RunScreen::apply(const Action& action, Actions& consequences) {
         const bool has_step =
             action.is<NextInLecture>() ? show_next_step(consequences) : show_previous_step(consequences);
         if (!has_step) consequences.emplace_back(GoBack{});
-    } else if (action.is<ContinueLesson>() && view_state_.dialog == Dialog::ShowOfHands) {
+    } else if (action.is<ContinueLesson>() && overlays_.dialog == Dialog::ShowOfHands) {
         consequences = memory_.hands_dialog.reveal();
     } else if (const auto lesson_action = action.as<LessonAction>()) {
         if (lesson() == nullptr) {
@@ -415,6 +435,7 @@ bool RunScreen::apply(const Action& action, Actions& consequences) {
             handle(*lesson_action);
         }
     } else {
+        if (outdates_notice(action)) overlays_.notice.reset();
         const auto view_action = action.as<ViewAction>();
         const auto implied = view_action ? document_.as_lesson_action(*view_action) : std::nullopt;
         if (implied) handle(*implied);
@@ -438,10 +459,10 @@ void RunScreen::clear_view_before(const SessionAction& action) {
         view_state_.selected_next.reset(); // the possible next events depend on the time
     }
     // Most notices are outdated after any action. An error or a notice with a button stays, except after Undo or Redo.
-    const std::optional<Notice>& old = view_state_.notice;
+    const std::optional<Notice>& old = overlays_.notice;
     const bool is_undo_or_redo = std::holds_alternative<Undo>(action) || std::holds_alternative<Redo>(action);
     const bool is_transient = old && !old->key.starts_with("error.") && old->offer == Notice::Offer::None;
-    if (is_undo_or_redo || is_transient) view_state_.notice.reset();
+    if (is_undo_or_redo || is_transient) overlays_.notice.reset();
 }
 
 void RunScreen::handle(const SessionAction& action) {
@@ -459,28 +480,28 @@ void RunScreen::handle(const SessionAction& action) {
     const sim::Groups groups = sim::groups_of(session.world());
     const std::uint64_t version = session.version();
     const history::Identity run = session.run().identity(0);
-    if (auto notice = document_.apply(action)) show_notice(view_state_, std::move(*notice));
+    if (auto notice = document_.apply(action)) show_notice(overlays_, std::move(*notice));
     const bool edits_inputs = std::holds_alternative<ApplyInputs>(action) || std::holds_alternative<Undo>(action);
     if (session.position().branch != branch && !edits_inputs) view_state_.held_requests.clear();
-    discard_requests_of_healed_sides(view_state_, groups, session.world());
+    discard_requests_of_healed_sides(view_state_, overlays_, groups, session.world());
     if (std::holds_alternative<AddServer>(action)) play_state(workspace()).autosave.follow(run, session.run());
-    sync_with_session(view_state_, session);
+    sync_view();
     // In presentation mode the branch tree may be hidden, so announce the current branch.
     if (std::holds_alternative<ShowBranch>(action) && settings().presenting && !document_.lesson_in_control()) {
         const std::string name = branch_name(session.run(), session.position().branch, catalog());
-        show_notice(view_state_, {.key = "futures.shown", .values = {{"name", name}}});
+        show_notice(overlays_, {.key = "futures.shown", .values = {{"name", name}}});
     }
     // The runs of a lesson are not saved: the lesson can show them again at any time.
     if (document_.lesson_in_control() || session.version() == version) return;
     if (is_annotation(action)) return play_state(workspace()).autosave.save_soon();
     if (const auto error = play_state(workspace()).autosave.save(session))
-        show_error(view_state_, "error.recording", error->message);
+        show_error(overlays_, "error.recording", error->message);
 }
 
 void RunScreen::handle(const CreateSituation& action) {
     auto inputs = sim::inputs_for(action.situation, document_.session().world(), view_state_.request_form.retries);
     if (inputs) return handle(SessionAction(ApplyInputs{std::move(*inputs)}));
-    show_notice(view_state_, {.key = reason_key(action.situation), .values = {}});
+    show_notice(overlays_, {.key = reason_key(action.situation), .values = {}});
 }
 
 void RunScreen::handle(const LessonAction& action) {
@@ -491,28 +512,28 @@ void RunScreen::handle(const LessonAction& action) {
         app::apply(view_state_, OpenMessage{});
         if (view_state_.is_why_revealed()) app::apply(view_state_, ClosePanel{});
     }
-    if (view_state_.notice && view_state_.notice->key == kLessonResumedKey)
-        view_state_.notice.reset(); // it referred to the previous step
+    if (overlays_.notice && overlays_.notice->key == kLessonResumedKey)
+        overlays_.notice.reset(); // it referred to the previous step
     const bool was_asking = lesson()->is_asking();
     const bool had_user_changes = lesson()->taken_over() && !document_.session().undo_history().empty();
     view_state_.zoomed_node.reset();
     view_state_.logs_from = 0;
     document_.apply(action, lesson_options());
-    sync_with_session(view_state_, document_.session());
+    sync_view();
     if (lesson() == nullptr) {
-        show_notice(view_state_, {.key = "lesson.left", .values = {}});
+        show_notice(overlays_, {.key = "lesson.left", .values = {}});
         return;
     }
     if (lesson()->is_asking() != was_asking) focus_question();
     if (had_user_changes && !lesson()->taken_over() && lecture() == nullptr)
-        show_notice(view_state_, {.key = "lesson.own_kept", .values = {}, .offer = Notice::Offer::UserBranch});
+        show_notice(overlays_, {.key = "lesson.own_kept", .values = {}, .offer = Notice::Offer::UserBranch});
     save_progress();
 }
 
 // After the user has left a lesson, "back" returns to it.
 void RunScreen::handle_after_lesson(const LessonAction& action, Actions& consequences) {
     if (!std::holds_alternative<LessonBack>(action)) return;
-    if (last_lesson_.file.empty()) return show_notice(view_state_, {.key = "keys.why_lesson", .values = {}});
+    if (last_lesson_.file.empty()) return show_notice(overlays_, {.key = "keys.why_lesson", .values = {}});
     consequences = {OpenLesson{last_lesson_.file, {}}, GoToStep{last_lesson_.step}};
 }
 

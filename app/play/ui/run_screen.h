@@ -75,6 +75,7 @@ class RunScreen final : public Screen {
     bool has_stop_before_end() const;
     bool frozen() const;
     void clear_view_before(const SessionAction& action);
+    void sync_view();
     void dismiss_outdated_refusal();
     void update_panel_data(const render::Catalog& texts);
     void update_message_card(const render::Catalog& texts);
@@ -87,6 +88,7 @@ class RunScreen final : public Screen {
     const render::Catalog& catalog() const { return named_language().catalog; }
 
     ViewState& view_state_;
+    Overlays& overlays_;
     Document document_;
     const CourseItem* item_;
     sim::Time end_;           // of the scenario as it was opened

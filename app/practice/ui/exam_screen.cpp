@@ -11,6 +11,7 @@
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
 #include "app/play/lesson/lesson_focus.h"
+#include "app/play/session/run_actions.h"
 #include "app/play/ui/shared/shortcuts.h"
 #include "app/practice/quiz_table.h"
 #include "app/practice/quiz_text.h"

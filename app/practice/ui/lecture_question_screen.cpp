@@ -1,5 +1,6 @@
 #include "app/practice/ui/lecture_question_screen.h"
 
+#include "app/play/session/run_actions.h"
 #include "app/practice/answer_lessons.h"
 #include "app/practice/ui/quiz_widgets.h"
 #include "app/practice/ui/task_screen.h"

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "app/framework/ui/cards.h"
+#include "app/play/lesson/lesson_actions.h"
 #include "app/play/ui/dialogs/cluster_dialog.h"
 #include "app/practice/practice_state.h"
 

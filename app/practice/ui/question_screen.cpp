@@ -1,5 +1,6 @@
 #include "app/practice/ui/question_screen.h"
 
+#include "app/play/session/run_actions.h"
 #include "app/play/text/spoken_text.h"
 #include "app/practice/answer_lessons.h"
 #include "app/practice/quiz_text.h"

@@ -6,6 +6,7 @@
 #include <cmath>
 
 #include "app/framework/text/short_text.h"
+#include "app/play/session/run_actions.h"
 #include "app/practice/answer_lessons.h"
 #include "app/practice/practice_state.h"
 #include "app/practice/practice_text.h"

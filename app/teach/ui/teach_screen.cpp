@@ -2,6 +2,7 @@
 
 #include "app/framework/ui/cards.h"
 #include "app/play/lesson/run_as_lesson.h"
+#include "app/play/session/run_actions.h"
 #include "app/play/ui/dialogs/cluster_dialog.h"
 #include "app/play/ui/play_state.h"
 #include "app/teach/ui/plan_screen.h"

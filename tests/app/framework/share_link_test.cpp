@@ -167,7 +167,7 @@ TEST(ShareLink, broken_link_changes_nothing) {
     ImGui::SetClipboardText("https://example.org/#run=eJx");
     ui.apply(app::Paste{});
     EXPECT_EQ(ui.session().identity(), identity);
-    EXPECT_EQ(ui.view_state().notice->key, "error.link");
+    EXPECT_EQ(ui.overlays().notice->key, "error.link");
 }
 
 TEST(ShareLink, link_on_the_command_line_is_opened_at_startup) {

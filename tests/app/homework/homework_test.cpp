@@ -218,7 +218,7 @@ TEST(Homework, is_offered_at_the_next_start_but_opens_only_with_the_name) {
         open_as_file(ui, "week.json", app::student_copy(assignment_in(teacher_copy())));
         sign_in(ui, "ÉLÈVE И");
         ui.choose({"task_possible", "choice_yes", "back", "practice.save_answers"});
-        EXPECT_EQ(ui.view_state().dialog, app::Dialog::None) << "open tasks ask first";
+        EXPECT_EQ(ui.overlays().dialog, app::Dialog::None) << "open tasks ask first";
     }
     Interface ui({.folder = home.path(), .page = "place=learn"});
     ui.click("continue_homework0");

@@ -256,11 +256,11 @@ TEST(StoredWork, ctrl_s_saves_the_assignment_and_asks_only_if_it_has_no_file_of_
 
     ui.click("teacher.copy");
     ui.press("Ctrl S");
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::SaveText) << "the old file still has to mark its hand-ins";
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::SaveText) << "the old file still has to mark its hand-ins";
     ui.apply(app::SaveTextFile{path.string()});
     app::write_whole_file(path.string(), "written by another program");
     ui.press("Ctrl S");
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::SaveText);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::SaveText);
 }
 
 TEST(StoredWork, start_again_can_be_undone_in_a_challenge_even_after_a_crash) {

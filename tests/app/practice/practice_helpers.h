@@ -80,7 +80,7 @@ inline Setup phone(const std::filesystem::path& folder = {}) {
 
 inline void save_as(Interface& ui, std::string_view button, const std::filesystem::path& path) {
     ui.click(button);
-    ASSERT_EQ(ui.view_state().dialog, app::Dialog::SaveText);
+    ASSERT_EQ(ui.overlays().dialog, app::Dialog::SaveText);
     ui.apply(app::SaveTextFile{path.string()});
     ui.apply(app::DismissNotice{});
 }

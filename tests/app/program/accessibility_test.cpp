@@ -95,7 +95,7 @@ TEST_P(AccessibilityIn, every_control_of_every_screen_and_its_menus_has_a_name) 
     for (const bool is_phone : {false, true}) {
         for (const std::string& page : pages) {
             Interface ui(setup(page, is_phone));
-            ASSERT_FALSE(ui.view_state().notice && ui.view_state().notice->is_error) << page;
+            ASSERT_FALSE(ui.overlays().notice && ui.overlays().notice->is_error) << page;
             expect_named_controls(ui, page);
             for (const AccessibleNode& node : nodes_of(ui)) {
                 const bool is_collapsed = node.is_expanded.has_value() && !*node.is_expanded;
@@ -174,7 +174,7 @@ TEST(Accessibility, a_dialog_hides_the_controls_under_it) {
         EXPECT_EQ(node.area, AccessibleNode::Area::Dialog) << node.name;
     ui.program().accessibility().request({Kind::Press, covered->key});
     press_button(ui, "Close");
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::None);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::None);
     EXPECT_EQ(ui.program().screen().place(), "teach");
 }
 
@@ -339,7 +339,7 @@ TEST(ReadingPage, is_offered_in_the_first_step_on_a_phone) {
     setup.lesson = "walkthrough";
     Interface ui(setup);
     ui.click("lesson_read");
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::SaveText);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::SaveText);
 }
 
 TEST(ReadingPage, is_saved_in_the_language_of_the_lesson) {

@@ -134,20 +134,20 @@ TEST(Calm, an_answer_opens_under_its_event) {
 TEST(Calm, a_notice_goes_when_it_is_no_longer_true) {
     Interface ui({.scenario = quiet_scenario(), .at = 0});
     ui.press("K");
-    EXPECT_EQ(ui.view_state().notice.value().key, "keys.why_select");
+    EXPECT_EQ(ui.overlays().notice.value().key, "keys.why_select");
     ui.type("1");
-    EXPECT_FALSE(ui.view_state().notice);
+    EXPECT_FALSE(ui.overlays().notice);
     ui.press("A");
-    EXPECT_EQ(ui.view_state().notice.value().key, "keys.why_nobody_hands_over");
+    EXPECT_EQ(ui.overlays().notice.value().key, "keys.why_nobody_hands_over");
     seek_to(ui.session(), 500'000); // a leader is elected without any action of the user
     ui.run_frames();
-    EXPECT_FALSE(ui.view_state().notice);
+    EXPECT_FALSE(ui.overlays().notice);
     ui.apply(app::OpenLink{"#trace=two-leaders"});
     while (ui.session().playing())
         ui.run_frames(1);
-    EXPECT_THAT(ui.view_state().notice.value().key, testing::EndsWith(".broken"));
+    EXPECT_THAT(ui.overlays().notice.value().key, testing::EndsWith(".broken"));
     ui.press("←");
-    EXPECT_FALSE(ui.view_state().notice);
+    EXPECT_FALSE(ui.overlays().notice);
 }
 
 } // namespace

@@ -110,12 +110,12 @@ TEST(ImportedTraceWindow, refuses_changes_and_says_why) {
     for (const ImGuiKey key : {ImGuiKey_K, ImGuiKey_Z, ImGuiKey_T, ImGuiKey_I, ImGuiKey_H, ImGuiKey_M, ImGuiKey_C}) {
         ui.apply(app::DismissNotice{});
         ui.key(key);
-        ASSERT_TRUE(ui.view_state().notice) << ImGui::GetKeyName(key);
-        EXPECT_EQ(ui.view_state().notice->key, "keys.why_told") << ImGui::GetKeyName(key);
+        ASSERT_TRUE(ui.overlays().notice) << ImGui::GetKeyName(key);
+        EXPECT_EQ(ui.overlays().notice->key, "keys.why_told") << ImGui::GetKeyName(key);
     }
     ui.apply(app::DismissNotice{});
     ui.apply(app::ApplyInputs{sim::Kill{raft::NodeId{0}}});
-    EXPECT_EQ(ui.view_state().notice->key, "keys.why_told");
+    EXPECT_EQ(ui.overlays().notice->key, "keys.why_told");
     ui.click("time_menu");
     EXPECT_TRUE(ui.exists("by_hand") && !ui.enabled("by_hand"));
     ui.press("Esc");

@@ -96,7 +96,7 @@ TEST(SlowFrames, path_typed_right_after_its_shortcut_goes_into_the_field) {
     ui.queue("d");
     ui.run_frames(1);
     EXPECT_TRUE(std::filesystem::exists(path));
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::None);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::None);
     EXPECT_EQ(ui.session().now(), 300 * kMs);
     EXPECT_TRUE(app_tests::inputs_of(ui.session()).empty()) << "no letter of the path became a command";
     EXPECT_TRUE(ui.program().settings().dark) << "the key after the path became a command";

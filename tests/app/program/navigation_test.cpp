@@ -119,7 +119,7 @@ TEST(Navigation, switching_between_two_runs_displaces_no_earlier_run) {
 TEST(Navigation, every_place_and_topic_has_a_link_and_suits_a_finger) {
     Interface ui({.size = {393, 660}, .pointing_device = app::PointingDevice::Touch, .page = "topic=none"});
     EXPECT_EQ(address_of(ui), "place=learn");
-    EXPECT_TRUE(ui.view_state().notice.value().is_error);
+    EXPECT_TRUE(ui.overlays().notice.value().is_error);
     std::vector<std::string> links;
     for (const app::Place& place : app::places())
         links.push_back("place=" + place.id);
@@ -143,7 +143,7 @@ TEST(Navigation, presenting_hides_the_places_but_the_menu_has_them) {
 TEST(Navigation, a_film_from_teach_has_a_run_to_show) {
     Interface ui({.page = "place=teach"});
     ui.choose({"teach.film"});
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::Film);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::Film);
     EXPECT_GT(ui.session().end(), sim::kSecond);
 }
 

@@ -31,7 +31,7 @@ TEST(NextAndBack, go_through_the_events_of_a_run) {
         EXPECT_EQ(ui.session().now(), ui.session().history().highlights().all().front().at);
         ui.press(back);
         EXPECT_EQ(ui.session().now(), 0);
-        EXPECT_FALSE(ui.view_state().notice);
+        EXPECT_FALSE(ui.overlays().notice);
     }
 }
 

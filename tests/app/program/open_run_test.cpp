@@ -64,7 +64,7 @@ TEST(PlayAgain, says_whether_the_rule_makes_a_difference) {
         Interface ui;
         ui.pause_at(600 * kMs);
         ui.apply(app::ReplayWithRuleToggled{rule});
-        return ui.view_state().notice.value().key;
+        return ui.overlays().notice.value().key;
     };
     EXPECT_EQ(notice_without(raft::Rule::LeadWithMajority), "rules.matters_at");
     EXPECT_EQ(notice_without(raft::Rule::RemoveConflicts), "rules.matters_not");

@@ -239,11 +239,11 @@ TEST(AutosaveFile, write_error_is_reported_once_and_the_run_continues) {
     ui.type("1");
     ui.key(ImGuiKey_K);
     EXPECT_FALSE(ui.world().servers[0].up);
-    ASSERT_TRUE(ui.view_state().notice);
-    EXPECT_EQ(ui.view_state().notice->key, "error.recording");
+    ASSERT_TRUE(ui.overlays().notice);
+    EXPECT_EQ(ui.overlays().notice->key, "error.recording");
     ui.click("dismiss");
     ui.key(ImGuiKey_K);
-    EXPECT_FALSE(ui.view_state().notice);
+    EXPECT_FALSE(ui.overlays().notice);
 }
 
 TEST(AutosaveFile, continued_run_has_its_scenario_title_in_every_language) {

@@ -313,7 +313,7 @@ TEST(Phone, drawing_hint_disappears_once_the_line_is_drawn) {
     const render::Point a = ui.on_stage(render::NodeTarget{0});
     const render::Point b = ui.on_stage(render::NodeTarget{1});
     ui.drag({(a.x + b.x) / 2, a.y - 20}, {(a.x + b.x) / 2, a.y + 20});
-    EXPECT_FALSE(ui.view_state().notice);
+    EXPECT_FALSE(ui.overlays().notice);
 }
 
 TEST(Phone, tapping_a_disabled_button_explains_why) {
@@ -321,7 +321,7 @@ TEST(Phone, tapping_a_disabled_button_explains_why) {
     ui.pause_at(0);
     ASSERT_FALSE(ui.enabled("step_back"));
     ui.click_at(ui.rect_of("step_back").value().center());
-    EXPECT_TRUE(ui.view_state().notice);
+    EXPECT_TRUE(ui.overlays().notice);
 }
 
 class PhoneTest : public testing::TestWithParam<std::string> {};

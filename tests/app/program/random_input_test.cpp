@@ -83,7 +83,7 @@ TEST_P(RandomInput, leaves_the_run_valid) {
     Monkey monkey(seed, ui);
     for (int i = 0; i < 600; ++i) {
         // The file dialogs have their own tests, and a very long run would take too long to check.
-        if (ui.view_state().dialog != app::Dialog::None) ui.program().apply(app::ShowDialog{});
+        if (ui.overlays().dialog != app::Dialog::None) ui.program().apply(app::ShowDialog{});
         if (ui.session().now() > 30 * sim::kSecond) ui.program().apply(app::GoToStart{});
         monkey.random_input();
         if (HasFatalFailure()) return;
@@ -98,7 +98,7 @@ TEST_P(RandomInput, leaves_the_lesson_valid) {
     ui.program().apply(app::GoToStep{seed * 9});
     Monkey monkey(seed, ui);
     for (int i = 0; i < 400; ++i) {
-        if (ui.view_state().dialog != app::Dialog::None) ui.program().apply(app::ShowDialog{});
+        if (ui.overlays().dialog != app::Dialog::None) ui.program().apply(app::ShowDialog{});
         if (ui.session().now() > 30 * sim::kSecond) ui.program().apply(app::ReturnToLesson{});
         if (ui.session().now() > 30 * sim::kSecond) ui.program().apply(app::GoToStart{});
         monkey.random_input();

@@ -17,8 +17,8 @@ Setup window_of_user(const TempFolder& folder) {
 
 void expect_set_aside(Interface& ui, const std::filesystem::path& copy, std::string_view contents) {
     EXPECT_EQ(read_text_file(copy), contents);
-    ASSERT_TRUE(ui.view_state().notice) << copy;
-    EXPECT_THAT(app::text_of(*ui.view_state().notice, ui.program().catalog()), testing::HasSubstr(copy.string()));
+    ASSERT_TRUE(ui.overlays().notice) << copy;
+    EXPECT_THAT(app::text_of(*ui.overlays().notice, ui.program().catalog()), testing::HasSubstr(copy.string()));
     ui.apply(app::DismissNotice{});
 }
 
@@ -34,7 +34,7 @@ TEST(UserFiles, answers_that_were_cut_short_are_set_aside_with_a_notice) {
         sign_in(ui, "Ann");
         EXPECT_THAT(app::PracticeProgress(state / "practice.json").homework(), testing::SizeIs(1));
     }
-    EXPECT_FALSE(Interface(window_of_user(folder)).view_state().notice);
+    EXPECT_FALSE(Interface(window_of_user(folder)).overlays().notice);
 }
 
 TEST(UserFiles, a_damaged_file_stays_if_it_cannot_be_set_aside) {
@@ -82,7 +82,7 @@ TEST(UserFiles, each_damaged_file_gets_a_notice) {
     ui.program().idle(60); // the first notice waits for the user
     std::set<std::string> contents;
     for (std::size_t i = 0; i < names.size(); ++i) {
-        contents.insert(read_text_file(ui.view_state().notice.value().values.at(0).second));
+        contents.insert(read_text_file(ui.overlays().notice.value().values.at(0).second));
         ui.apply(app::DismissNotice{});
     }
     EXPECT_EQ(contents, names);
@@ -128,7 +128,7 @@ TEST(UserFiles, settings_that_cannot_be_written_do_not_count_as_lost_work) {
     app::write_user_file(folder.path() / "config", "a file is in the way of the folder");
     Interface ui(window_of_user(folder));
     ui.apply(app::TextLarger{});
-    EXPECT_EQ(ui.view_state().notice.value().key, "error.settings");
+    EXPECT_EQ(ui.overlays().notice.value().key, "error.settings");
     EXPECT_FALSE(ui.program().storage().is_failing());
 }
 

@@ -17,7 +17,7 @@ Setup packaged_in(const TempFolder& folder, bool has_blank_page = true) {
 void save_and_open_web_page(Interface& ui) {
     const std::string path = (ui.folder() / "page.html").string();
     ui.choose({"main_menu", "file", "menu.web_page"});
-    ASSERT_EQ(ui.view_state().dialog, app::Dialog::SaveText);
+    ASSERT_EQ(ui.overlays().dialog, app::Dialog::SaveText);
     ui.apply(app::SaveTextFile{path});
     ui.apply(app::OpenLink{"#scenario=story"});
     ui.apply(app::OpenFile{path});
@@ -31,7 +31,7 @@ TEST(WebPage, carries_a_run_a_lesson_or_the_students_copy) {
     save_and_open_web_page(ui);
     EXPECT_EQ(inputs_of(ui.session()), inputs);
     ui.press("Ctrl S");
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::Save) << "the run must not replace the page";
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::Save) << "the run must not replace the page";
 
     open_as_file(ui, "mine.json", read_text_file(assets() / "templates" / "lesson.json"));
     save_and_open_web_page(ui);
@@ -61,9 +61,9 @@ TEST(WebPage, gets_its_extension_and_is_listed_for_opening) {
     };
     for (const char* name : {"week3", "week3.1", "week4.htm", "week3"})
         save_page_as(name);
-    ASSERT_EQ(ui.view_state().dialog, app::Dialog::SaveText) << "it asks before it replaces week3.html";
+    ASSERT_EQ(ui.overlays().dialog, app::Dialog::SaveText) << "it asks before it replaces week3.html";
     ui.press("Enter");
-    ASSERT_EQ(ui.view_state().dialog, app::Dialog::None);
+    ASSERT_EQ(ui.overlays().dialog, app::Dialog::None);
     ui.apply(app::ShowDialog{app::Dialog::Open});
     ui.run_frames(5);
     for (const char* item : {"file_week3.html", "file_week3.1.html", "file_week4.htm"})
@@ -88,14 +88,14 @@ TEST(WebPage, is_recognized_as_the_students_copy_while_marking) {
     save_as(ui, "teacher.save_page", page);
     ui.click("teacher.to_marks");
     ui.apply(app::OpenFile{page.string()});
-    EXPECT_EQ(ui.view_state().notice.value_or(app::Notice{}).key, "marks.students_copy");
+    EXPECT_EQ(ui.overlays().notice.value_or(app::Notice{}).key, "marks.students_copy");
 }
 
 TEST(WebPage, a_build_without_the_blank_page_says_how_to_get_it) {
     const TempFolder folder;
     Interface ui(packaged_in(folder, false));
     ui.apply(app::SaveWebPage{});
-    EXPECT_THAT(text_of(ui.view_state().notice.value(), ui.program().catalog()), testing::HasSubstr("./dev web"));
+    EXPECT_THAT(text_of(ui.overlays().notice.value(), ui.program().catalog()), testing::HasSubstr("./dev web"));
 }
 
 } // namespace

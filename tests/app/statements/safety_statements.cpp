@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "app/framework/tab.h"
 #include "app/framework/text/short_text.h"
 #include "app/play/panel_data/rules_data.h"
 #include "app/play/text/safety_text.h"

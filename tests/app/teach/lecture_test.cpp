@@ -207,7 +207,8 @@ TEST(Lecture, narration_keeps_its_size_through_questions_and_answers) {
     ui.click("item4");
     const app::Program& program = ui.program();
     const app::LessonLibrary lessons(assets(), {});
-    const app::WindowContext window{.settings = program.settings(), .course = program.course(), .lessons = lessons};
+    const app::WindowContext window{
+        .settings = program.settings(), .course = program.course(), .lessons = lessons, .overlays = program.overlays()};
     const app::Style style{.theme = program.theme(),
                            .languages = languages(),
                            .language = "en",
@@ -250,13 +251,13 @@ TEST(BlankScreen, b_blanks_only_where_it_sets_no_bookmark) {
     Interface ui({.scenario = quiet_scenario(), .settings = {.presenting = true}});
     ui.press("B");
     EXPECT_EQ(ui.session().bookmarks().size(), 1U);
-    EXPECT_FALSE(ui.view_state().is_blank);
+    EXPECT_FALSE(ui.overlays().is_blank);
     for (const char* link : {"#lesson=walkthrough", "#challenge=elect-a-leader"}) {
         ui.apply(app::OpenLink{link});
         ui.press("B");
-        EXPECT_TRUE(ui.view_state().is_blank) << link;
+        EXPECT_TRUE(ui.overlays().is_blank) << link;
         ui.press("B");
-        EXPECT_FALSE(ui.view_state().is_blank) << link;
+        EXPECT_FALSE(ui.overlays().is_blank) << link;
     }
 }
 

@@ -37,7 +37,7 @@ TEST(LecturePlan, a_changed_copy_is_kept_beside_the_original) {
                                               "challenge=elect-a-leader", "lesson=terms-are-a-clock"));
     ui.choose({"lecture.edit", "lecture.delete", "delete_for_good"});
     ui.apply(app::OpenLink{'#' + address});
-    EXPECT_EQ(ui.view_state().notice.value().key, "lecture.unknown_plan");
+    EXPECT_EQ(ui.overlays().notice.value().key, "lecture.unknown_plan");
 }
 
 TEST(LecturePlan, a_run_of_the_lecturers_own_plays_the_same_for_the_class) {

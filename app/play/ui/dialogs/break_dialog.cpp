@@ -10,6 +10,7 @@
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
 #include "app/play/session/live_search.h"
+#include "app/play/session/run_actions.h"
 #include "app/play/text/flaw_text.h"
 #include "raft/sim/capabilities.h"
 

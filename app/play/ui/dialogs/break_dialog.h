@@ -5,6 +5,7 @@
 
 #include "app/framework/ui/style.h"
 #include "app/play/ui/dialogs/dialog_context.h"
+#include "raft/explore/flaws.h"
 
 namespace app {
 

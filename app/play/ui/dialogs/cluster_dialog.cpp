@@ -11,6 +11,7 @@
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
 #include "app/play/session/cluster_form.h"
+#include "app/play/session/run_actions.h"
 #include "app/play/text/unusual_settings_text.h"
 #include "render/scene/format.h"
 

@@ -12,6 +12,7 @@
 #include "app/framework/ui/page_widgets.h"
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
+#include "app/play/lesson/lesson_actions.h"
 #include "app/play/lesson/lesson_text.h"
 #include "app/play/ui/shared/shortcuts.h"
 #include "render/scene/sentence.h"

@@ -7,6 +7,7 @@
 #include "app/framework/text/languages.h"
 #include "app/framework/text/text_analysis.h"
 #include "app/framework/ui/widgets.h"
+#include "app/play/lesson/lesson_actions.h"
 #include "third_party/imgui/outlines.h"
 
 namespace app {

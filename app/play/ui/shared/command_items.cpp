@@ -2,12 +2,15 @@
 
 #include <imgui.h>
 
+#include "app/play/session/run_actions.h"
+
 namespace app {
 
 CommandState command_state(const RunContext& context) {
     return {.session = context.session,
             .world = context.world,
             .view_state = context.view_state,
+            .overlays = context.window.overlays,
             .has_lesson = context.lesson != nullptr,
             .message = context.data.message};
 }

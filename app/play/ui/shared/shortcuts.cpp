@@ -55,17 +55,17 @@ bool is_navigation_key(ImGuiKey key) {
 }
 
 // The fields of a show of hands take only digits, so they leave the keys of a clicker alone.
-bool is_typing_text(const ViewState& view_state) {
-    return ImGui::GetIO().WantTextInput && view_state.dialog != Dialog::ShowOfHands;
+bool is_typing_text(const Overlays& overlays) {
+    return ImGui::GetIO().WantTextInput && overlays.dialog != Dialog::ShowOfHands;
 }
 
 // Returns whether a text field, an open menu or the focused control consumes the key.
 bool is_captured(ImGuiKey key, const CommandState& state) {
-    const ViewState& view_state = state.view_state;
+    const Overlays& overlays = state.overlays;
     const ImGuiKeyChord modifiers = ImGui::GetIO().KeyMods;
-    const bool typing = is_typing_text(view_state);
+    const bool typing = is_typing_text(overlays);
     // Escape may have closed the menu at the start of this frame.
-    if (key == ImGuiKey_Escape) return view_state.menu_open || (typing && view_state.dialog == Dialog::None);
+    if (key == ImGuiKey_Escape) return overlays.menu_open || (typing && overlays.dialog == Dialog::None);
     const bool is_function_key = key >= ImGuiKey_F1 && key <= ImGuiKey_F12;
     // Never capture these: a presentation remote has no other keys.
     const bool is_remote_key = key == ImGuiKey_PageUp || key == ImGuiKey_PageDown;
@@ -74,10 +74,10 @@ bool is_captured(ImGuiKey key, const CommandState& state) {
         // A text field has its own undo, redo, copy and paste.
         return key == ImGuiKey_Z || key == ImGuiKey_Y || key == ImGuiKey_C || key == ImGuiKey_V;
     }
-    if (typing || (view_state.menu_open && modifiers == 0)) return true;
+    if (typing || (overlays.menu_open && modifiers == 0)) return true;
     // A slider that was clicked has the focus without showing it, and has claimed the arrow keys.
     if (ImGui::GetFocusID() != 0 && ImGui::GetKeyOwner(key) == ImGui::GetFocusID()) return true;
-    const bool has_focus = state.is_on_page ? ImGui::GetIO().NavVisible : view_state.keyboard_focus;
+    const bool has_focus = state.is_on_page ? ImGui::GetIO().NavVisible : state.view_state.keyboard_focus;
     return has_focus && (modifiers & (ImGuiMod_Ctrl | ImGuiMod_Alt)) == 0 && is_navigation_key(key);
 }
 
@@ -103,7 +103,7 @@ void handle_key(std::string key, bool repeated, CommandState state, Actions& act
     }
     const CommandInfo* command = command_of_key(key, state);
     if (command == nullptr || (repeated && (command->traits & Repeats) == 0)) return;
-    if (!works_in(state.view_state.dialog, *command)) return;
+    if (!works_in(state.overlays.dialog, *command)) return;
     if (!command->works_on_screen(state)) return;
     if (!command->help.empty()) {
         actions.emplace_back(
@@ -135,7 +135,7 @@ Actions actions_of_keys(const CommandState& state) {
         const bool is_repeat = !ImGui::IsKeyPressed(key, false);
         handle_key(name, is_repeat, state, actions);
     });
-    if (is_typing_text(state.view_state) || state.view_state.menu_open) return actions;
+    if (is_typing_text(state.overlays) || state.overlays.menu_open) return actions;
     // Digits and punctuation are read as characters, because their keys differ between keyboard layouts.
     for (const ImWchar typed : ImGui::GetIO().InputQueueCharacters) {
         const bool is_letter = (typed >= 'a' && typed <= 'z') || (typed >= 'A' && typed <= 'Z');
@@ -168,14 +168,14 @@ bool ends_blank_screen() {
     return is_key_pressed || ImGui::IsMouseReleased(ImGuiMouseButton_Left);
 }
 
-void claim_tab_key(const ViewState& view_state) {
-    const bool should_claim = !view_state.keyboard_focus && !view_state.menu_open && view_state.dialog == Dialog::None;
+void claim_tab_key(const ViewState& view_state, const Overlays& overlays) {
+    const bool should_claim = !view_state.keyboard_focus && !overlays.menu_open && overlays.dialog == Dialog::None;
     if (should_claim && !ImGui::GetIO().WantTextInput) ImGui::SetKeyOwner(ImGuiKey_Tab, ImGui::GetID("###our_tab"));
 }
 
-void claim_arrow_keys(const ViewState& view_state) {
+void claim_arrow_keys(const Overlays& overlays) {
     const ImGuiIO& io = ImGui::GetIO();
-    if (io.NavVisible || io.WantTextInput || view_state.menu_open || view_state.dialog != Dialog::None) return;
+    if (io.NavVisible || io.WantTextInput || overlays.menu_open || overlays.dialog != Dialog::None) return;
     for (const ImGuiKey key : {ImGuiKey_LeftArrow, ImGuiKey_RightArrow})
         ImGui::SetKeyOwner(key, ImGui::GetID("###arrows"));
 }

@@ -18,13 +18,13 @@ bool ends_blank_screen();
 
 // Takes ownership of the Tab key, with which Dear ImGui would otherwise move to the next text field. Call in every
 // frame, inside a window.
-void claim_tab_key(const ViewState& view_state);
+void claim_tab_key(const ViewState& view_state, const Overlays& overlays);
 
 // Keeps Dear ImGui from scrolling or moving the focus on PgUp and PgDn. Call in every frame, inside a window.
 void claim_remote_keys();
 
 // Call in each frame of a page. ← and → then mean "back" and "next", unless the user has begun to move between its
 // controls with Tab, ↑ or ↓.
-void claim_arrow_keys(const ViewState& view_state);
+void claim_arrow_keys(const Overlays& overlays);
 
 } // namespace app

@@ -9,6 +9,7 @@
 #include "app/framework/text/short_text.h"
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
+#include "app/play/session/run_actions.h"
 #include "app/play/text/flaw_text.h"
 #include "app/play/text/rule_reason_text.h"
 #include "app/play/ui/shared/context_menus.h"
@@ -51,7 +52,7 @@ void show_token_tooltip(const Style& style, const RunContext& context, const ren
     const ViewState& view_state = context.view_state;
     const bool hovered_long_enough =
         view_state.hovered && view_state.hovered_in == Picture::Roles && view_state.hovered_for >= kHoverDelay;
-    if (!hovered_long_enough || view_state.menu_open) return;
+    if (!hovered_long_enough || context.window.overlays.menu_open) return;
     const auto token = std::ranges::find(scene.hits, *view_state.hovered, &render::HitArea::target);
     if (token == scene.hits.end()) return;
     const float radius = token->radius;

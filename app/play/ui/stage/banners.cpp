@@ -5,6 +5,7 @@
 
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
+#include "app/play/session/view_actions.h"
 #include "raft/core/join.h"
 #include "third_party/imgui/outlines.h"
 

@@ -11,6 +11,7 @@
 #include "app/framework/text/short_text.h"
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
+#include "app/play/lesson/lesson_actions.h"
 #include "app/play/text/client_text.h"
 #include "app/play/ui/shared/labels.h"
 #include "app/play/ui/stage/stage_gesture.h"

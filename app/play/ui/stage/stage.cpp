@@ -241,7 +241,8 @@ void zoom_with_wheel(const render::Scene& scene, render::Point mouse, const View
 // Draws the card of the clicked item if it is open, and returns whether it did.
 bool draw_card_if_open(const Style& style, const RunContext& context, const StageOnScreen& stage, Actions& actions) {
     const ViewState& view_state = context.view_state;
-    const bool open = view_state.card_open && !view_state.menu_open && view_state.dialog == Dialog::None;
+    const bool open =
+        view_state.card_open && !context.window.overlays.menu_open && context.window.overlays.dialog == Dialog::None;
     if (!view_state.selected || !open) return false;
     const auto bounds = bounds_of(stage.scene, *view_state.selected);
     if (!bounds) return false;
@@ -291,7 +292,8 @@ void draw_stage_popups(const Style& style, const RunContext& context, const Stag
     const ViewState& view_state = context.view_state;
     const bool dragging = ImGui::IsMouseDown(ImGuiMouseButton_Left);
     const bool has_card = draw_card_if_open(style, context, stage, actions);
-    const bool shows_tooltip = (under_mouse || keys.focused) && !view_state.menu_open && !dragging && !has_card;
+    const bool shows_tooltip =
+        (under_mouse || keys.focused) && !context.window.overlays.menu_open && !dragging && !has_card;
     if (view_state.hovered && view_state.hovered_for >= kHoverDelay && shows_tooltip) {
         position_tooltip(style, stage, keys, *view_state.hovered);
         // The fields of a message are on its card, where they cover no log.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/framework/settings_actions.h"
 #include "app/play/commands/cluster_commands.h"
 #include "render/scene/draw.h"
 #include "render/stage/gesture_picture.h"

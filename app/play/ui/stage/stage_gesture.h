@@ -6,6 +6,7 @@
 
 #include "app/framework/action.h"
 #include "app/framework/ui/style.h"
+#include "app/play/session/view_actions.h"
 #include "raft/sim/world.h"
 #include "render/scene/scene.h"
 

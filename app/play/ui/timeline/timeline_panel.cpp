@@ -212,7 +212,7 @@ void draw_timeline(const Style& style, const RunContext& context, const Timeline
 
     const bool hover_delay_elapsed =
         view_state.hovered && view_state.hovered_in == Picture::Timeline && view_state.hovered_for >= kHoverDelay;
-    if (card == nullptr || !hover_delay_elapsed || view_state.menu_open || ImGui::IsAnyMouseDown()) return;
+    if (card == nullptr || !hover_delay_elapsed || context.window.overlays.menu_open || ImGui::IsAnyMouseDown()) return;
     const ImVec2 mouse = ImGui::GetIO().MousePos;
     draw_card(style, *card, focused_rect.value_or(render::Rect{mouse.x, mouse.y, 1, 1}));
 }

@@ -138,7 +138,7 @@ TEST(ExperimentScreen, a_setting_can_be_typed_and_stepped_with_keys) {
         ui.key(ImGuiKey_Enter);
         EXPECT_EQ(value_of(ui, Setting::Election), "150-157");
     }
-    EXPECT_EQ(ui.view_state().notice.value().key, "lab.enter_range");
+    EXPECT_EQ(ui.overlays().notice.value().key, "lab.enter_range");
     // A click in the middle of the slider chooses 5 nodes.
     ui.click("slider_nodes");
     ui.key(ImGuiKey_RightArrow);
@@ -173,7 +173,7 @@ TEST(ExperimentScreen, saves_its_plot_its_trials_its_link_and_its_file) {
     const app::LabView view = lab_of(ui).view();
     const auto path = [&](const char* name) { return (ui.folder() / name).string(); };
     ui.press("Ctrl E");
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::Export);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::Export);
     ui.press("Esc");
     ui.click("save_plot");
     ui.apply(app::ExportPicture{path("plot.svg")});

@@ -112,7 +112,7 @@ TEST(CommandTable, has_the_same_groups_as_the_key_documentation) {
 std::string why_not(const file::Scenario& scenario, Command command) {
     const app::Session session(scenario);
     const app::ViewState view_state;
-    const auto reason = app::outcome_of(command, {session, session.world(), view_state}).why_not;
+    const auto reason = app::outcome_of(command, {session, session.world(), view_state, app::Overlays{}}).why_not;
     return reason ? reason->key : "";
 }
 

@@ -141,7 +141,7 @@ TEST(ManualMode, selection_moves_with_arrow_keys_and_advances_after_a_drop) {
     const std::size_t inputs = app_tests::inputs_of(ui.session()).size();
     ui.key(ImGuiKey_Delete);
     EXPECT_EQ(app_tests::inputs_of(ui.session()).size(), inputs) << "a timer cannot be dropped";
-    EXPECT_TRUE(ui.view_state().notice);
+    EXPECT_TRUE(ui.overlays().notice);
     ui.key(ImGuiKey_RightArrow);
     EXPECT_EQ(last_input(ui), next[0].input) << "the oldest event, whatever is selected";
 }
@@ -205,8 +205,8 @@ TEST(ManualMode, a_stopped_cluster_says_that_nothing_can_happen) {
     const sim::Time at = ui.session().now();
     ui.key(ImGuiKey_Space);
     EXPECT_EQ(ui.session().now(), at);
-    ASSERT_TRUE(ui.view_state().notice);
-    EXPECT_EQ(ui.view_state().notice->key, "keys.why_nothing_next");
+    ASSERT_TRUE(ui.overlays().notice);
+    EXPECT_EQ(ui.overlays().notice->key, "keys.why_nothing_next");
 }
 
 } // namespace

@@ -19,7 +19,7 @@ TEST(Files, saved_run_opens_again) {
     const auto inputs = app_tests::inputs_of(ui.session());
     const std::string path = (ui.folder() / "mine.json").string();
     ui.apply(app::SaveScenario{path});
-    EXPECT_EQ(ui.view_state().notice->key, "app.saved");
+    EXPECT_EQ(ui.overlays().notice->key, "app.saved");
     ui.choose({"title_menu", "scenarios", "scenario=story"});
     EXPECT_NE(app_tests::inputs_of(ui.session()), inputs);
     ui.apply(app::OpenFile{path});
@@ -42,7 +42,7 @@ TEST(Files, scenarios_and_events_open_from_utf16_too) {
         const std::string path = (ui.folder() / name).string();
         std::ofstream(path, std::ios::binary) << in_utf16(text);
         ui.apply(app::OpenFile{path});
-        EXPECT_FALSE(ui.view_state().notice && ui.view_state().notice->is_error) << name;
+        EXPECT_FALSE(ui.overlays().notice && ui.overlays().notice->is_error) << name;
     };
     open("mine.json", "{\"raftarium\": 1, \"nodes\": 4}\r\n");
     EXPECT_EQ(ui.world().node_count(), 4);
@@ -59,8 +59,8 @@ TEST(Files, file_in_a_legacy_encoding_is_reported_by_name_and_changes_nothing) {
     const std::string path = (ui.folder() / "gbk.json").string();
     std::ofstream(path, std::ios::binary) << "{\"raftarium\": 1, \"name\": \"\xCD\xF8\xC2\xE7\xB7\xD6\xC7\xF8\"}";
     ui.apply(app::OpenFile{path});
-    ASSERT_TRUE(ui.view_state().notice);
-    EXPECT_NE(text_of(*ui.view_state().notice, ui.program().catalog()).find("GBK"), std::string::npos);
+    ASSERT_TRUE(ui.overlays().notice);
+    EXPECT_NE(text_of(*ui.overlays().notice, ui.program().catalog()).find("GBK"), std::string::npos);
     EXPECT_EQ(sim::digest(ui.world()), before);
 }
 
@@ -72,8 +72,8 @@ TEST(Files, file_that_cannot_be_opened_is_reported_and_changes_nothing) {
     const auto before = sim::digest(ui.world());
     for (const std::string& path : {broken, (ui.folder() / "missing.json").string(), ui.folder().string()}) {
         ui.apply(app::OpenFile{path});
-        ASSERT_TRUE(ui.view_state().notice) << path;
-        EXPECT_TRUE(ui.view_state().notice->is_error);
+        ASSERT_TRUE(ui.overlays().notice) << path;
+        EXPECT_TRUE(ui.overlays().notice->is_error);
         EXPECT_EQ(sim::digest(ui.world()), before);
         EXPECT_FALSE(ui.session().playing());
     }
@@ -86,8 +86,8 @@ TEST(Files, file_that_cannot_be_written_is_reported) {
                                            app::ExportPicture{(ui.folder() / "picture.bmp").string()}};
     for (const app::Action& action : actions) {
         ui.apply(action);
-        ASSERT_TRUE(ui.view_state().notice);
-        EXPECT_TRUE(ui.view_state().notice->is_error);
+        ASSERT_TRUE(ui.overlays().notice);
+        EXPECT_TRUE(ui.overlays().notice->is_error);
     }
     EXPECT_FALSE(std::filesystem::exists(ui.folder() / "picture.bmp"));
 }
@@ -97,7 +97,7 @@ TEST(Files, exports_a_picture_of_the_current_time) {
     ui.pause_at(600 * kMs);
     const auto path = ui.folder() / "picture.svg";
     ui.apply(app::ExportPicture{path.string()});
-    EXPECT_EQ(ui.view_state().notice->key, "app.exported");
+    EXPECT_EQ(ui.overlays().notice->key, "app.exported");
     EXPECT_NE(app_tests::read_text_file(path).find("<svg"), std::string::npos);
 }
 
@@ -112,7 +112,7 @@ TEST(Files, save_dialog_uses_the_typed_name) {
     ui.type((ui.folder() / "typed.json").string());
     ui.click("accept");
     EXPECT_TRUE(std::filesystem::exists(ui.folder() / "typed.json"));
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::None);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::None);
 }
 
 TEST(Files, existing_file_is_replaced_only_after_a_second_confirmation) {
@@ -127,17 +127,17 @@ TEST(Files, existing_file_is_replaced_only_after_a_second_confirmation) {
     ui.key(ImGuiKey_Enter);
     ui.run_frames(5);
     EXPECT_EQ(app_tests::read_text_file(path), "{\"my\": \"grades\"}");
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::Save);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::Save);
     ui.key(ImGuiKey_Enter);
     ui.run_frames(5);
     EXPECT_NE(app_tests::read_text_file(path).find("raftarium"), std::string::npos);
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::None);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::None);
 
     // From now on the file belongs to this document, so no confirmation is needed.
     ui.key(ImGuiKey_S, ImGuiMod_Ctrl | ImGuiMod_Shift);
     ui.run_frames(5);
     ui.click("accept");
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::None);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::None);
 }
 
 TEST(Files, open_dialog_lists_the_folder) {
@@ -153,7 +153,7 @@ TEST(Files, open_dialog_lists_the_folder) {
     EXPECT_TRUE(ui.exists("file_test.LOG"));
     ui.click("file_first.json");
     ui.click("accept");
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::None);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::None);
     EXPECT_EQ(ui.session().now(), 600 * kMs);
 }
 

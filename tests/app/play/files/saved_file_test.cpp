@@ -27,18 +27,18 @@ TEST(Save, asks_for_a_name_once_and_then_writes_immediately) {
     Interface ui;
     kill(ui, "3", 600 * kMs);
     ui.key(ImGuiKey_S, ImGuiMod_Ctrl);
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::Save);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::Save);
     const auto path = ui.folder() / "mine.json";
     ui.apply(app::SaveScenario{path.string()});
     kill(ui, "2", 700 * kMs);
     EXPECT_TRUE(ui.program().window_title().starts_with("• "));
     ui.key(ImGuiKey_S, ImGuiMod_Ctrl);
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::None);
-    EXPECT_EQ(ui.view_state().notice->key, "app.saved");
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::None);
+    EXPECT_EQ(ui.overlays().notice->key, "app.saved");
     EXPECT_EQ(inputs_in(path), app_tests::inputs_of(ui.session()));
     EXPECT_FALSE(ui.program().window_title().starts_with("• "));
     ui.key(ImGuiKey_S, ImGuiMod_Ctrl | ImGuiMod_Shift);
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::Save) << "Save As always asks for a name";
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::Save) << "Save As always asks for a name";
 }
 
 TEST(Save, does_not_overwrite_changes_of_another_program) {
@@ -47,8 +47,8 @@ TEST(Save, does_not_overwrite_changes_of_another_program) {
     ui.apply(app::SaveScenario{path.string()});
     std::ofstream(path) << "{\"my\": \"grades\"}";
     ui.key(ImGuiKey_S, ImGuiMod_Ctrl);
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::Save);
-    EXPECT_EQ(ui.view_state().notice->key, "app.changed_meanwhile");
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::Save);
+    EXPECT_EQ(ui.overlays().notice->key, "app.changed_meanwhile");
     ui.run_frames(3);
     ui.key(ImGuiKey_Enter);
     EXPECT_EQ(app_tests::read_text_file(path), "{\"my\": \"grades\"}") << "overwriting needs a confirmation";
@@ -60,7 +60,7 @@ TEST(Save, never_overwrites_bundled_files_or_event_files) {
     Interface ui;
     ui.apply(app::OpenFile{(app_tests::assets() / "scenarios" / "story.json").string()});
     ui.key(ImGuiKey_S, ImGuiMod_Ctrl);
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::Save);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::Save);
     ui.key(ImGuiKey_Escape);
 
     const auto events = ui.folder() / "events.jsonl";
@@ -70,7 +70,7 @@ TEST(Save, never_overwrites_bundled_files_or_event_files) {
     ui.apply(app::OpenFile{events.string()});
     EXPECT_EQ(app_tests::inputs_of(ui.session()), run.inputs);
     ui.key(ImGuiKey_S, ImGuiMod_Ctrl);
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::Save);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::Save);
 }
 
 TEST(RecentFiles, appear_in_the_menu_after_a_restart_unless_deleted) {
@@ -119,8 +119,8 @@ TEST(Drop, opens_the_first_file_and_says_so) {
     std::ofstream(first) << file::write_scenario(app_tests::quiet_scenario(3));
     ui.apply(app::OpenDropped{{first, (ui.folder() / "second.json").string()}});
     EXPECT_EQ(ui.world().node_count(), 3);
-    ASSERT_TRUE(ui.view_state().notice);
-    EXPECT_EQ(ui.view_state().notice->key, "app.first_of");
+    ASSERT_TRUE(ui.overlays().notice);
+    EXPECT_EQ(ui.overlays().notice->key, "app.first_of");
 }
 
 TEST(Drop, invalid_file_is_reported_and_changes_nothing) {
@@ -130,8 +130,8 @@ TEST(Drop, invalid_file_is_reported_and_changes_nothing) {
     const std::string picture = (ui.folder() / "picture.png").string();
     std::ofstream(picture) << "\x89PNG\r\n\x1a\n" << std::string(100, '\0');
     ui.apply(app::OpenDropped{{picture}});
-    ASSERT_TRUE(ui.view_state().notice);
-    EXPECT_TRUE(ui.view_state().notice->is_error);
+    ASSERT_TRUE(ui.overlays().notice);
+    EXPECT_TRUE(ui.overlays().notice->is_error);
     EXPECT_EQ(sim::digest(ui.world()), before);
 }
 
@@ -142,7 +142,7 @@ TEST(Clipboard, carries_a_run_with_all_its_branches) {
     const file::Scenario before = ui.session().scenario();
     ASSERT_FALSE(before.branches.empty());
     ui.key(ImGuiKey_C, ImGuiMod_Ctrl);
-    EXPECT_EQ(ui.view_state().notice->key, "app.copied");
+    EXPECT_EQ(ui.overlays().notice->key, "app.copied");
     ui.apply(app::OpenFile{(app_tests::assets() / "scenarios" / "story.json").string()});
     ui.key(ImGuiKey_V, ImGuiMod_Ctrl);
     const file::Scenario after = ui.session().scenario();
@@ -160,9 +160,9 @@ TEST(Clipboard, opens_lessons_and_event_files_and_rejects_other_text) {
     };
     const auto before = sim::digest(ui.world());
     paste("see you at four");
-    EXPECT_EQ(ui.view_state().notice->key, "error.no_run");
+    EXPECT_EQ(ui.overlays().notice->key, "error.no_run");
     paste("{\"raftarium\": 1, \"nodes\": 99}");
-    EXPECT_EQ(ui.view_state().notice->key, "error.paste");
+    EXPECT_EQ(ui.overlays().notice->key, "error.paste");
     EXPECT_EQ(sim::digest(ui.world()), before);
     paste("\n  " + file::write_events_header(app_tests::quiet_scenario(3), kMs));
     EXPECT_EQ(ui.world().node_count(), 3);
@@ -179,7 +179,7 @@ TEST(Clipboard, paste_goes_to_the_focused_text_field) {
     ui.key(ImGuiKey_C);
     ASSERT_TRUE(ImGui::GetIO().WantTextInput);
     ui.key(ImGuiKey_V, ImGuiMod_Ctrl);
-    EXPECT_FALSE(ui.view_state().notice) << ui.view_state().notice->key;
+    EXPECT_FALSE(ui.overlays().notice) << ui.overlays().notice->key;
 }
 
 } // namespace

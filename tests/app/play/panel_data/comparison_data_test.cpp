@@ -40,8 +40,8 @@ TEST(Comparison, without_another_branch_explains_how_to_make_one) {
     ui.type("=");
     ui.run_frames();
     EXPECT_FALSE(ui.view_state().compared_branch);
-    ASSERT_TRUE(ui.view_state().notice);
-    EXPECT_EQ(ui.view_state().notice->key, "keys.why_compare");
+    ASSERT_TRUE(ui.overlays().notice);
+    EXPECT_EQ(ui.overlays().notice->key, "keys.why_compare");
 }
 
 TEST(Comparison, key_shows_both_branches_at_the_same_time_and_escape_ends_it) {
@@ -186,8 +186,8 @@ TEST(Comparison, is_not_offered_while_a_lesson_is_in_control) {
     ui.run_frames();
     ui.type("=");
     EXPECT_EQ(comparison_in(ui), nullptr);
-    ASSERT_TRUE(ui.view_state().notice);
-    EXPECT_EQ(ui.view_state().notice->key, "keys.why_compare_led");
+    ASSERT_TRUE(ui.overlays().notice);
+    EXPECT_EQ(ui.overlays().notice->key, "keys.why_compare_led");
 }
 
 TEST(Comparison, ends_when_another_document_is_opened) {

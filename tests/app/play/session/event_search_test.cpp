@@ -177,10 +177,10 @@ TEST(RunUntil, can_be_started_from_its_dialog) {
     Interface ui({.scenario = story()});
     ui.pause_at(0);
     ui.key(ImGuiKey_U);
-    ASSERT_EQ(ui.view_state().dialog, app::Dialog::RunUntil);
+    ASSERT_EQ(ui.overlays().dialog, app::Dialog::RunUntil);
     ui.click("committed");
     ui.click("accept");
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::None);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::None);
     ui.run_frames(10);
     EXPECT_EQ(ui.world().committed.index, 1U);
     EXPECT_FALSE(ui.session().playing());
@@ -193,7 +193,7 @@ TEST(RunUntil, enter_starts_the_search) {
     ui.run_frames();
     ui.key(ImGuiKey_Enter);
     ui.run_frames();
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::None);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::None);
     EXPECT_GT(ui.session().now(), 0) << "there is a leader";
 }
 
@@ -203,7 +203,7 @@ TEST(RunUntil, play_button_plays_to_the_match) {
     ui.key(ImGuiKey_U);
     ui.click("committed");
     ui.click("play_until");
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::None);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::None);
     EXPECT_TRUE(ui.session().playing());
     EXPECT_EQ(ui.world().committed.index, 0U);
     for (int i = 0; i < 10'000 && ui.session().playing(); ++i)

@@ -160,9 +160,9 @@ TEST(Undo, dismisses_the_offer_to_restore_the_branch) {
     ui.program().apply(app::ApplyInputs{sim::Kill{2}});
     ui.pause_at(300 * kMs);
     ui.program().apply(app::ApplyInputs{sim::Kill{1}});
-    ASSERT_TRUE(ui.view_state().notice);
+    ASSERT_TRUE(ui.overlays().notice);
     ui.key(ImGuiKey_Z, ImGuiMod_Ctrl);
-    EXPECT_FALSE(ui.view_state().notice);
+    EXPECT_FALSE(ui.overlays().notice);
 }
 
 TEST(Undo, end_time_follows_the_current_branch) {

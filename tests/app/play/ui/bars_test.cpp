@@ -166,9 +166,9 @@ TEST(TopBar, theme_button_switches_the_theme_and_help_button_opens_the_help) {
     ui.click("theme");
     EXPECT_TRUE(ui.program().settings().dark);
     ui.click("help");
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::Help);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::Help);
     ui.click("close");
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::None);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::None);
 }
 
 } // namespace

@@ -54,7 +54,7 @@ TEST(NoticePlacement, short_notice_does_not_move_the_nodes_of_a_lesson) {
     Interface ui({.scenario = {}, .size = {1280, 720}, .lesson = "old-term-commit"});
     const render::Point seat = ui.on_stage(render::NodeTarget{0});
     ui.press("K");
-    ASSERT_TRUE(ui.view_state().notice);
+    ASSERT_TRUE(ui.overlays().notice);
     EXPECT_EQ(ui.on_stage(render::NodeTarget{0}), seat);
 }
 

@@ -167,7 +167,7 @@ TEST(Escape, closes_a_menu_with_its_submenu) {
     ASSERT_TRUE(ui.exists("kill_leader"));
     ui.key(ImGuiKey_Escape);
     ui.run_frames(30);
-    EXPECT_FALSE(ui.view_state().menu_open);
+    EXPECT_FALSE(ui.overlays().menu_open);
 }
 
 } // namespace

@@ -462,6 +462,7 @@ void check_commands(Moment& moment) {
             const app::Outcome outcome = app::outcome_of(command.command, {.session = moment.session(),
                                                                            .world = moment.world(),
                                                                            .view_state = view_state,
+                                                                           .overlays = app::Overlays{},
                                                                            .nodes = selected,
                                                                            .digit = 1 + moment.seed() % 9});
             if (outcome.why_not)

@@ -294,7 +294,7 @@ TEST(DesktopDialog, replaces_the_builtin_dialog_and_pauses_the_run) {
     ASSERT_EQ(desktop.requests.size(), 1U);
     EXPECT_EQ(desktop.requests[0].dialog, app::Dialog::Save);
     EXPECT_TRUE(desktop.requests[0].path.ends_with("/run.json"));
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::None);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::None);
     const sim::Time now = ui.session().now();
     ui.run_frames(10);
     EXPECT_EQ(ui.session().now(), now);
@@ -310,7 +310,7 @@ TEST(DesktopDialog, replaces_the_builtin_dialog_and_pauses_the_run) {
 
     ui.key(ImGuiKey_O, ImGuiMod_Ctrl);
     answer(Answer::Cancelled, "");
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::None);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::None);
 
     ui.key(ImGuiKey_O, ImGuiMod_Ctrl);
     ui.key(ImGuiKey_Escape);
@@ -324,11 +324,11 @@ TEST(DesktopDialog, replaces_the_builtin_dialog_and_pauses_the_run) {
     // If the desktop's dialog turns out to be unavailable, the built-in one opens, and is used directly from then on.
     ui.key(ImGuiKey_O, ImGuiMod_Ctrl);
     answer(Answer::Unavailable, "");
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::Open);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::Open);
     ui.key(ImGuiKey_Escape);
     const std::size_t request_count = desktop.requests.size();
     ui.key(ImGuiKey_O, ImGuiMod_Ctrl);
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::Open);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::Open);
     EXPECT_EQ(desktop.requests.size(), request_count);
 }
 
@@ -336,7 +336,7 @@ TEST(DesktopDialog, falls_back_to_the_builtin_dialog_if_missing) {
     app_tests::Interface ui({.scenario = app_tests::quiet_scenario(),
                              .open_desktop_dialog = [](const app::FileDialogRequest&) { return false; }});
     ui.key(ImGuiKey_O, ImGuiMod_Ctrl);
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::Open);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::Open);
 }
 
 } // namespace

@@ -46,7 +46,7 @@ TEST(NewCluster, uses_the_entered_values) {
     EXPECT_EQ(config.options.replicate, raft::Replicate::AtOnce);
     EXPECT_EQ(config.seed, 7U);
     EXPECT_EQ(ui.world().network.link(0, 1).loss_percent, 10);
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::None);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::None);
     EXPECT_TRUE(ui.session().playing());
     EXPECT_EQ(ui.program().window_title(), "Cluster of 3 – Raftarium");
 }
@@ -108,7 +108,7 @@ TEST(NewCluster, enter_accepts_and_escape_cancels) {
     ui.key(ImGuiKey_Escape);
     ui.key(ImGuiKey_Escape);
     ui.run_frames();
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::None);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::None);
     EXPECT_EQ(ui.session().run().config().seed, seed);
     ui.key(ImGuiKey_N, ImGuiMod_Ctrl);
     fill_in(ui, "seed", "4321");
@@ -122,7 +122,7 @@ TEST(NewCluster, works_with_the_keyboard_alone) {
     ui.run_frames();
     ui.key(ImGuiKey_3);
     ui.key(ImGuiKey_Enter);
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::None);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::None);
     EXPECT_EQ(ui.world().node_count(), 3);
 }
 
@@ -133,7 +133,7 @@ TEST(NewCluster, invalid_values_cannot_be_accepted) {
     fill_in(ui, "heartbeat", "soon");
     EXPECT_FALSE(ui.enabled("accept"));
     ui.key(ImGuiKey_Enter);
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::NewCluster);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::NewCluster);
     fill_in(ui, "heartbeat", "60");
     EXPECT_TRUE(ui.enabled("accept"));
 }
@@ -213,7 +213,7 @@ TEST(TimingDialog, unchanged_timing_adds_no_input) {
     ui.key(ImGuiKey_T, ImGuiMod_Ctrl);
     ui.click("accept");
     EXPECT_FALSE(ui.session().undo_history().can_undo());
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::None);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::None);
 }
 
 } // namespace

@@ -42,10 +42,9 @@ TEST(LessonWindow, invalid_lesson_opens_and_reports_its_error) {
     ui.run_frames();
     ASSERT_NE(ui.program().lesson(), nullptr);
     EXPECT_EQ(lesson_of(ui).content().id, "b");
-    ASSERT_TRUE(ui.program().view_state().notice);
-    EXPECT_TRUE(
-        app::text_of(*ui.view_state().notice, ui.program().catalog()).starts_with("This lesson has an error: "));
-    EXPECT_EQ(ui.program().view_state().notice->values.at(1).second.find("step 1 'b': expect[0]: is not true"), 0U);
+    ASSERT_TRUE(ui.program().overlays().notice);
+    EXPECT_TRUE(app::text_of(*ui.overlays().notice, ui.program().catalog()).starts_with("This lesson has an error: "));
+    EXPECT_EQ(ui.program().overlays().notice->values.at(1).second.find("step 1 'b': expect[0]: is not true"), 0U);
 }
 
 TEST(LessonWindow, buttons_do_not_move_between_steps) {
@@ -291,10 +290,10 @@ TEST(LessonWindow, resumes_with_a_notice_and_restarts_once_finished) {
     }
     {
         Interface ui(setup);
-        ASSERT_TRUE(ui.view_state().notice);
-        EXPECT_EQ(ui.view_state().notice->key, app::kLessonResumedKey);
+        ASSERT_TRUE(ui.overlays().notice);
+        EXPECT_EQ(ui.overlays().notice->key, app::kLessonResumedKey);
         ui.key(ImGuiKey_End);
-        EXPECT_FALSE(ui.view_state().notice) << "the notice was about another step";
+        EXPECT_FALSE(ui.overlays().notice) << "the notice was about another step";
         ASSERT_TRUE(lesson_of(ui).is_last_step());
     }
     Interface ui(setup);

@@ -135,7 +135,7 @@ TEST(LessonKeys, in_the_explored_cluster_the_remote_steps_and_backspace_reopens_
     Interface ui({.scenario = {}, .settings = {}, .lesson = "vote-refused"});
     ui.key(ImGuiKey_End);
     ui.apply(app::LeaveLesson{});
-    EXPECT_EQ(ui.view_state().notice->key, "lesson.left");
+    EXPECT_EQ(ui.overlays().notice->key, "lesson.left");
     const sim::Time before = ui.session().now();
     ui.key(ImGuiKey_PageDown);
     ASSERT_EQ(ui.program().lesson(), nullptr);
@@ -174,8 +174,8 @@ TEST(LessonKeys, key_for_a_hidden_panel_shows_a_notice) {
     Interface ui({.scenario = {}, .settings = {}, .lesson = "walkthrough"});
     ASSERT_TRUE(ui.view_state().tabs.empty()) << "the first step has no side panel";
     ui.key(ImGuiKey_Tab);
-    ASSERT_TRUE(ui.view_state().notice);
-    EXPECT_EQ(ui.view_state().notice->key, "keys.why_no_panel");
+    ASSERT_TRUE(ui.overlays().notice);
+    EXPECT_EQ(ui.overlays().notice->key, "keys.why_no_panel");
 }
 
 TEST(LessonKeys, a_hidden_why_tab_opens_until_it_is_closed_or_the_step_changes) {
@@ -196,8 +196,9 @@ TEST(LessonKeys, why_works_in_every_step_of_every_lesson) {
             SCOPED_TRACE(name + ", step " + std::to_string(step + 1));
             ui.program().apply(app::GoToStep{step});
             ui.run_frames(1);
-            const app::Outcome outcome = app::outcome_of(
-                app::Command::AskWhy, {ui.session(), ui.world(), ui.view_state(), &lesson_of(ui), nullptr});
+            const app::Outcome outcome =
+                app::outcome_of(app::Command::AskWhy,
+                                {ui.session(), ui.world(), ui.view_state(), ui.overlays(), &lesson_of(ui), nullptr});
             ASSERT_FALSE(outcome.why_not);
             ui.program().apply(outcome.actions.at(0));
             ui.run_frames(2);

@@ -18,7 +18,7 @@ TEST(PartitionChooser, suggests_a_minority_and_moves_a_node_with_each_click) {
     ui.choose({"title_menu", "faults", "partition"});
     ui.click("partition_groups");
     EXPECT_EQ(last_input(ui), sim::Input(sim::Partition{{0, 0, 1, 1, 1}}));
-    EXPECT_FALSE(ui.view_state().menu_open);
+    EXPECT_FALSE(ui.overlays().menu_open);
     ui.choose({"title_menu", "faults", "partition"});
     EXPECT_FALSE(ui.enabled("partition_groups")) << "this partition already exists";
     ui.click("group_of_1");

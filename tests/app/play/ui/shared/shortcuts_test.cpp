@@ -14,7 +14,7 @@ using app_tests::Interface;
 constexpr sim::Time kMs = sim::kMillisecond;
 
 std::string notice_of(Interface& ui) {
-    return ui.view_state().notice ? ui.view_state().notice->key : std::string();
+    return ui.overlays().notice ? ui.overlays().notice->key : std::string();
 }
 
 TEST(Keys, space_arrows_home_and_end_control_playback) {
@@ -94,7 +94,7 @@ TEST(Keys, key_without_effect_explains_why) {
     ui.key(ImGuiKey_Z);
     ui.key(ImGuiKey_T);
     EXPECT_EQ(notice_of(ui), "keys.why_paused");
-    EXPECT_EQ(ui.view_state().notice->values.front().second, "B");
+    EXPECT_EQ(ui.overlays().notice->values.front().second, "B");
     ui.key(ImGuiKey_K);
     ui.key(ImGuiKey_T);
     EXPECT_EQ(notice_of(ui), "keys.why_stopped");
@@ -185,7 +185,7 @@ TEST(Keys, c_types_a_number_and_enter_sends_it) {
     ASSERT_TRUE(ImGui::GetIO().WantTextInput);
     ui.type("12");
     ui.key(ImGuiKey_S, ImGuiMod_Ctrl); // Ctrl shortcuts still work while typing
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::Save);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::Save);
     ui.key(ImGuiKey_Escape);
     ui.key(ImGuiKey_C);
     ui.run_frames(3);
@@ -226,14 +226,14 @@ TEST(Keys, dialogs_open_and_escape_closes_them) {
          {std::pair(ImGuiKey_S, app::Dialog::Save), std::pair(ImGuiKey_O, app::Dialog::Open),
           std::pair(ImGuiKey_E, app::Dialog::Export)}) {
         ui.key(key, ImGuiMod_Ctrl);
-        EXPECT_EQ(ui.view_state().dialog, dialog);
+        EXPECT_EQ(ui.overlays().dialog, dialog);
         ui.key(ImGuiKey_Escape);
-        EXPECT_EQ(ui.view_state().dialog, app::Dialog::None);
+        EXPECT_EQ(ui.overlays().dialog, app::Dialog::None);
     }
     ui.key(ImGuiKey_F1);
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::Help);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::Help);
     ui.type("?");
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::None);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::None);
 }
 
 TEST(Keys, ctrl_shortcuts_still_work_after_using_help_language_and_theme_keys) {
@@ -243,7 +243,7 @@ TEST(Keys, ctrl_shortcuts_still_work_after_using_help_language_and_theme_keys) {
     ui.key(ImGuiKey_L);
     ui.key(ImGuiKey_D);
     ui.key(ImGuiKey_S, ImGuiMod_Ctrl);
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::Save);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::Save);
 }
 
 TEST(Keys, ctrl_counts_if_it_was_held_when_the_key_went_down) {
@@ -319,13 +319,13 @@ TEST(Keys, path_that_cannot_be_opened_can_be_corrected) {
     ui.queue(path + "x");
     ui.queue(ImGuiKey_Enter);
     ui.run_frames(3);
-    ASSERT_EQ(ui.view_state().dialog, app::Dialog::Open);
+    ASSERT_EQ(ui.overlays().dialog, app::Dialog::Open);
     EXPECT_EQ(notice_of(ui), "error.open");
     ui.queue(ImGuiKey_End);
     ui.queue(ImGuiKey_Backspace);
     ui.queue(ImGuiKey_Enter);
     ui.run_frames(3);
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::None);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::None);
     EXPECT_EQ(ui.program().window_title().find("Quiet"), 0U);
 }
 

@@ -130,7 +130,7 @@ TEST(StageMenu, focuses_request_box_zooms_out_and_opens_new_cluster_dialog) {
     choose("look_at_all");
     EXPECT_FALSE(ui.view_state().zoomed_node);
     choose("stage_new_cluster");
-    EXPECT_EQ(ui.view_state().dialog, app::Dialog::NewCluster);
+    EXPECT_EQ(ui.overlays().dialog, app::Dialog::NewCluster);
 }
 
 TEST(TimeMenu, on_the_timeline_seeks_to_the_clicked_time) {

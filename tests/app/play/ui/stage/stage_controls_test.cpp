@@ -36,7 +36,7 @@ std::string members_of(Interface& ui) {
 }
 
 std::string notice_of(Interface& ui) {
-    return ui.view_state().notice ? ui.view_state().notice->key : std::string();
+    return ui.overlays().notice ? ui.overlays().notice->key : std::string();
 }
 
 TEST(StageControls, add_a_server_to_three_and_let_it_join) {
@@ -84,7 +84,7 @@ TEST(StageControls, change_several_members_jointly) {
         ui.click("member_B");
         ui.click("member_C");
         ui.choose({"start_joint_change"});
-        EXPECT_FALSE(ui.view_state().menu_open);
+        EXPECT_FALSE(ui.overlays().menu_open);
         EXPECT_EQ(app_tests::inputs_of(ui.session()).back().input,
                   sim::Input(sim::ChangeMembers{{0, 3, 4}, /*one_at_a_time=*/false}));
         play_for(ui, 900 * kMs);

@@ -142,8 +142,8 @@ TEST(Slash, shows_a_notice_if_it_crosses_no_link) {
     ASSERT_TRUE(world);
     const HeldKeys keys{ImGuiMod_Ctrl};
     ui.drag({world->x + 4, world->y + 4}, {world->x + 60, world->y + 4});
-    ASSERT_TRUE(ui.view_state().notice);
-    EXPECT_EQ(ui.view_state().notice->key, "gesture.cuts_none");
+    ASSERT_TRUE(ui.overlays().notice);
+    EXPECT_EQ(ui.overlays().notice->key, "gesture.cuts_none");
     EXPECT_FALSE(ui.session().undo_history().can_undo());
 }
 

@@ -50,15 +50,15 @@ TEST(Stage, notice_needs_no_redraw_until_it_expires) {
     ui.program().apply(app::OpenFile{"no such file"});
     ui.pause_at(700 * kMs);
     ui.run_frames(30);
-    ASSERT_TRUE(ui.view_state().notice);
+    ASSERT_TRUE(ui.overlays().notice);
     const double wait = ui.program().seconds_until_change();
     EXPECT_GT(wait, 7);
     EXPECT_LE(wait, 8);
     EXPECT_FALSE(ui.program().idle(wait / 2));
-    EXPECT_TRUE(ui.view_state().notice);
+    EXPECT_TRUE(ui.overlays().notice);
     EXPECT_NEAR(ui.program().seconds_until_change(), wait / 2, 1e-6);
     EXPECT_TRUE(ui.program().idle(wait));
-    EXPECT_FALSE(ui.view_state().notice);
+    EXPECT_FALSE(ui.overlays().notice);
     EXPECT_EQ(ui.program().seconds_until_change(), kForever);
     EXPECT_EQ(ui.session().now(), 700 * kMs) << "a paused run does not advance";
 }
