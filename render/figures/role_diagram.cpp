@@ -25,7 +25,7 @@ constexpr float kDiagramPadding = 0.2F;     // around the tokens
 constexpr float kTransitionSpacing = 1.45F; // distance between the backward transitions, below the states
 constexpr float kStoppedHeight = 1.95F;     // height of the strip of stopped processes
 constexpr float kMinStateGap = 1.2F;        // between two states
-constexpr float kMinStateWidth = 5.4F;      // wide enough for the state's name
+constexpr float kMinStateBoxWidth = 5.4F;   // wide enough for the state's name
 constexpr float kDiagramLineWidth = 0.09F;
 
 // The layout of the three states, side by side.
@@ -44,7 +44,7 @@ Columns columns_of(int nodes, float width, float em) {
     while (columns.tokens_per_row < std::min(nodes, 4) &&
            3 * width_for(columns.tokens_per_row + 1) + 2 * em * kMinStateGap <= width)
         ++columns.tokens_per_row;
-    columns.width = std::min(std::max(width_for(columns.tokens_per_row) + em * 0.9F, em * kMinStateWidth),
+    columns.width = std::min(std::max(width_for(columns.tokens_per_row) + em * 0.9F, em * kMinStateBoxWidth),
                              (width - 2 * em * kMinStateGap) / 3);
     columns.gap = (width - 3 * columns.width) / 2;
     columns.rows = (nodes + columns.tokens_per_row - 1) / columns.tokens_per_row;

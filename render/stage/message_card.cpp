@@ -24,14 +24,14 @@ bool is_presented_by_lesson(const View& view) {
     return view.presenting && view.step && view.card_button_height <= 0;
 }
 
-Color color_of(Verdict verdict, const Theme& theme) {
+Color verdict_color(Verdict verdict, const Theme& theme) {
     if (verdict == Verdict::Passed) return theme.leader;
     if (verdict == Verdict::Failed || verdict == Verdict::Flawed) return theme.trouble;
     return theme.accent; // a black outline would look like the border of a committed entry
 }
 
 void draw_verdict(Scene& scene, const Theme& theme, Verdict verdict, Point center, float em) {
-    const Color color = color_of(verdict, theme);
+    const Color color = verdict_color(verdict, theme);
     const Point half{0.45F * em, 0};
     switch (verdict) {
         case Verdict::None:
@@ -198,7 +198,7 @@ LogRow message_row_of(const MessageCard& card, const Theme& theme, const sim::No
         return {.entry = symbol_of(request->entries.entries()[static_cast<std::size_t>(index - named - 1)], names)};
     };
     row.message = comparison.named;
-    row.outline = {named, color_of(comparison.verdict, theme)};
+    row.outline = {named, verdict_color(comparison.verdict, theme)};
     return row;
 }
 

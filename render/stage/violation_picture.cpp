@@ -124,7 +124,7 @@ Point position_beside(const Scene& scene, const Rect& entry, float em) {
 }
 
 // Outlines the item, and returns the position for its number.
-Point draw_outline(Scene& scene, const View& view, const HitArea& item) {
+Point draw_evidence_outline(Scene& scene, const View& view, const HitArea& item) {
     const float em = view.font_size;
     const Stroke stroke{view.theme->trouble, 0.2F * em};
     if (item.rect) {
@@ -158,7 +158,7 @@ void draw_violation(Scene& scene, const View& view, Rect strip) {
     for (std::size_t i = 0; i < view.violation.facts.size(); ++i) {
         const HitArea* item = hit_area_of_fact(scene, view.violation.facts[i]);
         if (item == nullptr) continue;
-        Point center = draw_outline(scene, view, *item);
+        Point center = draw_evidence_outline(scene, view, *item);
         if (item == previous) center.y += 1.5F * em; // below the badge of the previous fact
         previous = item;
         center = {std::min(center.x, scene.area.right() - em), std::min(center.y, scene.area.bottom() - em)};

@@ -152,7 +152,7 @@ float half_height(const TimelineCanvas& canvas, MessageCategory category) {
     return canvas.pitch() * (category == MessageCategory::Heartbeat ? 0.27F : 0.4F);
 }
 
-Color color_of(const TimelineCanvas& canvas, MessageCategory category) {
+Color arrow_color(const TimelineCanvas& canvas, MessageCategory category) {
     switch (category) {
         case MessageCategory::Vote: return canvas.theme.candidate;
         case MessageCategory::Client: return canvas.theme.client;
@@ -205,7 +205,7 @@ void MessageTicks::draw(const MessageArrow& arrow) {
     // Ticks of clients are only above the lane.
     draw_message_bar(canvas_, x - width / 2, x + width / 2, y - half,
                      category == MessageCategory::Client ? y : y + half,
-                     faded(color_of(canvas_, category), is_dimmed ? kDimmedTickOpacity : 1));
+                     faded(arrow_color(canvas_, category), is_dimmed ? kDimmedTickOpacity : 1));
 }
 
 // --- Density bands ---
@@ -362,7 +362,7 @@ ArrowStyle style_of(const MessageArrow& arrow) {
                                                             : ArrowStyle{0.9F, 0.11F, 0.6F};
 }
 
-Color color_of(const TimelineCanvas& canvas, const MessageArrow& arrow) {
+Color arrow_color(const TimelineCanvas& canvas, const MessageArrow& arrow) {
     const MessageCategory category = category_of(arrow);
     if (category == MessageCategory::Client) return canvas.theme.client;
     if (is_reply(arrow)) return colors_of(canvas.theme, displayed_role_of(arrow.sender_role, true)).line;
@@ -383,7 +383,7 @@ void draw_waiting(const TimelineCanvas& canvas, Point at, Color color) {
 void draw_arrow(const TimelineCanvas& canvas, const MessageArrow& arrow, const ArrowStyle& style,
                 std::vector<Loss>& losses) {
     const bool dimmed = is_dimmed(canvas, arrow);
-    const Color color = faded(color_of(canvas, arrow), dimmed ? kDimmedOpacity : style.opacity);
+    const Color color = faded(arrow_color(canvas, arrow), dimmed ? kDimmedOpacity : style.opacity);
     const Point start{canvas.x_of(arrow.sent), canvas.y_of(arrow.from, arrow.to)};
     const TimelineItem item{.kind = TimelineItem::Kind::Message,
                             .at = arrow.sent,

@@ -4,6 +4,7 @@
 
 #include "raft/check/durability.h"
 #include "raft/sim/logs.h"
+#include "tests/milliseconds.h"
 #include "tests/sim/varied_run.h"
 
 namespace {
@@ -14,7 +15,6 @@ struct SafeEntry {
     sim::Time since = 0;
 };
 
-constexpr sim::Time kMs = sim::kMillisecond;
 constexpr raft::NodeId kA = 0;
 constexpr raft::NodeId kB = 1;
 constexpr raft::NodeId kC = 2;

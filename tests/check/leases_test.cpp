@@ -6,11 +6,10 @@
 #include "raft/sim/lease.h"
 #include "raft/step_check/transitions.h"
 #include "tests/check/manual_cluster.h"
+#include "tests/milliseconds.h"
 
 namespace check::testing {
 namespace {
-
-constexpr sim::Time kMs = sim::kMillisecond;
 
 // The leader A is isolated, and the others elect a new leader as soon as they may. Meanwhile clients keep writing to
 // the newest leader and reading from A.

@@ -6,14 +6,6 @@ namespace {
 
 using Terms = std::vector<Term>;
 
-// Returns the request with the entries after `prev` from a leader whose log has these terms.
-AppendEntries request_from_log(const Terms& terms, Index prev, Index leader_commit = 0) {
-    return {.prev_log_index = prev,
-            .prev_log_term = log_of(terms).term_at(prev),
-            .leader_commit = leader_commit,
-            .entries = slice_after(prev, terms)};
-}
-
 TEST(AppendOnlyFromCurrentTerm, leader_of_this_term_is_followed) {
     Node node = follower(3);
     const Effects out = receive(node, B, 3, request_from_log({3}, 0));

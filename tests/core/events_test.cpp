@@ -8,13 +8,6 @@ AppendEntriesReply acknowledgment(Index match) {
     return {.success = true, .prev_log_index = 0, .match_index = match, .last_log_index = match};
 }
 
-AppendEntries request_from_log(const std::vector<Term>& terms, Index prev = 0, Index leader_commit = 0) {
-    return {.prev_log_index = prev,
-            .prev_log_term = log_of(terms).term_at(prev),
-            .leader_commit = leader_commit,
-            .entries = slice_after(prev, terms)};
-}
-
 TEST(KeepsUncommitted, is_emitted_for_the_acknowledged_entry) {
     Node node = leader(3, {3, 3, 3});
     receive(node, B, 3, acknowledgment(1));

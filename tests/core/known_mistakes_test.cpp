@@ -5,19 +5,6 @@
 namespace raft::testing {
 namespace {
 
-AppendEntries append_entries(Index prev, Term prev_term, Index commit, const std::vector<Term>& log) {
-    return {
-        .prev_log_index = prev, .prev_log_term = prev_term, .leader_commit = commit, .entries = slice_after(prev, log)};
-}
-
-AppendEntriesReply success_reply(Index match) {
-    return {.success = true, .prev_log_index = 0, .match_index = match, .last_log_index = 0};
-}
-
-AppendEntriesReply mismatch_reply(Index prev, Index last) {
-    return {.success = false, .prev_log_index = prev, .match_index = 0, .last_log_index = last};
-}
-
 // Returns the leader of five nodes with the given match_index and next_index for B.
 Node leader_with_progress(Index match, Index next, const std::vector<Term>& log) {
     Node node = leader(3, log);

@@ -7,14 +7,6 @@ namespace {
 
 using Terms = std::vector<Term>;
 
-AppendEntriesReply success_reply(Index match, Index prev = 0) {
-    return {.success = true, .prev_log_index = prev, .match_index = match, .last_log_index = 0};
-}
-
-AppendEntriesReply mismatch_reply(Index prev, Index last) {
-    return {.success = false, .prev_log_index = prev, .match_index = 0, .last_log_index = last};
-}
-
 TEST(CountOnlyCurrentReplies, reply_of_this_term_counts) {
     Node node = leader(3, {1, 3});
     const Effects out = receive(node, B, 3, success_reply(2, 2));

@@ -149,4 +149,35 @@ inline NodeEvent event_of(const Effects& out, NodeEventKind kind) {
     return found == out.events.end() ? NodeEvent{} : *found;
 }
 
+inline AppendEntries append_entries(Index prev, Term prev_term, Index commit, const std::vector<Term>& log) {
+    return {
+        .prev_log_index = prev, .prev_log_term = prev_term, .leader_commit = commit, .entries = slice_after(prev, log)};
+}
+
+// Returns the request with the entries after `prev` from a leader whose log has these terms.
+inline AppendEntries request_from_log(const std::vector<Term>& terms, Index prev = 0, Index leader_commit = 0) {
+    return {.prev_log_index = prev,
+            .prev_log_term = log_of(terms).term_at(prev),
+            .leader_commit = leader_commit,
+            .entries = slice_after(prev, terms)};
+}
+
+inline AppendEntriesReply success_reply(Index match, Index prev = 0) {
+    return {.success = true, .prev_log_index = prev, .match_index = match, .last_log_index = 0};
+}
+
+inline AppendEntriesReply mismatch_reply(Index prev, Index last) {
+    return {.success = false, .prev_log_index = prev, .match_index = 0, .last_log_index = last};
+}
+
+// A leader of five nodes that has committed an entry of its own term.
+inline Node leader_with(RuleSet extensions) {
+    Node node = leader(3, {3});
+    node.options.extensions = extensions;
+    for (const NodeId peer : {B, C})
+        receive(node, peer, 3, AppendEntriesReply{.success = true, .match_index = 1});
+    EXPECT_EQ(node.commit_index, 1U);
+    return node;
+}
+
 } // namespace raft::testing

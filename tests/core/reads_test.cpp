@@ -8,16 +8,6 @@ namespace {
 constexpr RuleSet kReadIndex{Rule::ReadIndex};
 constexpr RuleSet kLease{Rule::ReadByLease, Rule::DisregardCandidates};
 
-// A leader of five nodes that has committed an entry of its own term.
-Node leader_with(RuleSet extensions) {
-    Node node = leader(3, {3});
-    node.options.extensions = extensions;
-    for (const NodeId peer : {B, C})
-        receive(node, peer, 3, AppendEntriesReply{.success = true, .match_index = 1});
-    EXPECT_EQ(node.commit_index, 1U);
-    return node;
-}
-
 Effects confirm_round(Node& node, NodeId from, Round round) {
     const Message message{.from = from,
                           .to = node.id,

@@ -28,11 +28,6 @@ std::string_view error_after(const Node& before, const Message& message, Mistake
     return error_after(before, Event{Received{message}}, mistake);
 }
 
-AppendEntries append_entries(Index prev, Term prev_term, Index commit, const std::vector<Term>& log) {
-    return {
-        .prev_log_index = prev, .prev_log_term = prev_term, .leader_commit = commit, .entries = slice_after(prev, log)};
-}
-
 Node with_commit_index(Node node, Index index) {
     node.commit_index = node.last_applied = index;
     return node;
@@ -193,14 +188,6 @@ TEST(CheckEffects, answer_to_a_client_before_its_entry_is_applied_is_detected) {
                               out.send(A, kClientSide, 1, ClientReply{.client = kClient, .request = 1});
                           }),
               "reports an unapplied request as done");
-}
-
-Node leader_with(RuleSet extensions) {
-    Node node = leader(3, {3});
-    node.options.extensions = extensions;
-    for (const NodeId peer : {B, C})
-        receive(node, peer, 3, AppendEntriesReply{.success = true, .match_index = 1});
-    return node;
 }
 
 // A mistake that appends a configuration with these members.

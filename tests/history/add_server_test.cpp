@@ -2,11 +2,10 @@
 #include <gtest/gtest.h>
 
 #include "raft/history/run.h"
+#include "tests/milliseconds.h"
 #include "tests/sim/varied_run.h"
 
 namespace {
-
-constexpr sim::Time kMs = sim::kMillisecond;
 
 TEST(AddServer, keeps_the_past_of_all_nodes_and_clients) {
     for (std::uint64_t seed = 1; seed <= sim::testing::run_count(200) && !HasFailure(); ++seed) {

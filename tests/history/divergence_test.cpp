@@ -1,13 +1,12 @@
 // Where two branches diverge: no earlier event differs, and the first different event of each is identified.
 #include "raft/history/run.h"
 
+#include "tests/milliseconds.h"
 #include "tests/sim/random_scenario.h"
 #include "tests/sim/watched_world.h"
 
 namespace sim::testing {
 namespace {
-
-constexpr Time kMs = kMillisecond;
 
 // Returns the events of a branch, without its inputs.
 std::vector<ObservedEvent> events_of(const history::Run& run, history::BranchId branch, Time until) {

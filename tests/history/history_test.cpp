@@ -12,7 +12,7 @@ namespace sim::testing {
 namespace {
 
 // Converts a record to an ObservedEvent.
-ObservedEvent observed_event_of(const history::Page& page, const history::Record& record) {
+ObservedEvent observed_record_of(const history::Page& page, const history::Record& record) {
     ObservedEvent observed{
         .at = record.at, .number = page.number_of(record), .cause = page.cause_of(record), .node = record.node};
     switch (record.kind) {
@@ -62,7 +62,7 @@ std::vector<ObservedEvent> played_events(const history::Run& run, history::Branc
 std::vector<ObservedEvent> recorded_events(const history::History& history, Time from, Time to) {
     std::vector<ObservedEvent> all;
     for (const auto& [page, record] : history.events(from, to))
-        all.push_back(observed_event_of(page, record));
+        all.push_back(observed_record_of(page, record));
     return all;
 }
 

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "tests/lesson/lesson_text.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
@@ -11,8 +12,6 @@ using lesson_test::defects_of;
 using lesson_test::lesson_with_steps;
 using lesson_test::read;
 using lesson_test::step;
-
-constexpr sim::Time kMs = sim::kMillisecond;
 
 lesson::CompiledLesson compiled(const std::string& steps) {
     lesson::CompiledLesson result = lesson::compile(read(lesson_with_steps(steps)));

@@ -6,7 +6,7 @@
 
 namespace {
 
-std::string lesson_with_steps(const std::string& steps, const std::string& world = R"({"nodes": 5})") {
+std::string bilingual_lesson(const std::string& steps, const std::string& world = R"({"nodes": 5})") {
     return R"({"raftarium": 1, "languages": ["en", "zh"], "title": "Mine", "chapters": [{"title": "One", "world": )" +
            world + R"(, "beats": [)" + steps + "]}]}";
 }
@@ -22,7 +22,7 @@ std::vector<std::string> locations_of_problems(const std::string& text) {
 }
 
 TEST(TypedLesson, needs_neither_ids_nor_a_text_for_each_language) {
-    const std::string text = lesson_with_steps(R"({"text": "First"}, {"id": "step-1", "text": "Second"},
+    const std::string text = bilingual_lesson(R"({"text": "First"}, {"id": "step-1", "text": "Second"},
         {"text": "Third", "until": 900, "ask": {"question": "A leader?", "why": "A timeout.", "choices": [
             {"text": "Sure", "right_when": {"leader": "exists"}}, {"text": "No", "right_when": {"leader": "none"}}]}})");
     EXPECT_THAT(lesson::find_problems(text, {}), testing::IsEmpty());
@@ -34,7 +34,7 @@ TEST(TypedLesson, needs_neither_ids_nor_a_text_for_each_language) {
 }
 
 TEST(TypedLesson, has_all_its_problems_named_together) {
-    const std::string text = lesson_with_steps(R"(
+    const std::string text = bilingual_lesson(R"(
         {"text": "a", "inputs": [{"after": 0, "do": "partition", "nodes": "AB"}, {"after": 0, "do": "write"}]},
         7, {"text": "b", "wait": 1, "pause": 2, "speed": 0, "until": "soon"})");
     EXPECT_THAT(locations_of_problems(text),
@@ -45,7 +45,7 @@ TEST(TypedLesson, has_all_its_problems_named_together) {
 
 TEST(TypedLesson, is_not_blamed_for_the_consequences_of_a_problem) {
     const std::string step = R"({"text": "a", "inputs": [{"after": 0, "do": "kill", "node": "E"}]})";
-    EXPECT_THAT(locations_of_problems(lesson_with_steps(step, R"({"nodes": "five"})")),
+    EXPECT_THAT(locations_of_problems(bilingual_lesson(step, R"({"nodes": "five"})")),
                 testing::ElementsAre("world.nodes"));
 }
 

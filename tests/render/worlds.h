@@ -9,6 +9,9 @@
 
 namespace render_tests {
 
+inline constexpr render::Rect kArea{0, 0, 1130, 690}; // of a usual stage
+inline constexpr raft::NodeId kC = 2;
+
 constexpr sim::Time ms(sim::Time count) {
     return count * sim::kMillisecond;
 }

@@ -1,12 +1,11 @@
 // Clocks that run at different speeds, and the leases that are measured by them.
 #include "raft/sim/lease.h"
 #include "raft/step_check/transitions.h"
+#include "tests/milliseconds.h"
 #include "tests/sim/watched_world.h"
 
 namespace sim::testing {
 namespace {
-
-constexpr Time kMs = kMillisecond;
 
 Config lease_config() {
     Config config;

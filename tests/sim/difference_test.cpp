@@ -2,13 +2,12 @@
 #include "raft/sim/difference.h"
 
 #include "raft/history/run.h"
+#include "tests/milliseconds.h"
 #include "tests/sim/random_scenario.h"
 #include "tests/sim/watched_world.h"
 
 namespace sim::testing {
 namespace {
-
-constexpr Time kMs = kMillisecond;
 
 std::vector<Target> targets_in(const World& world) {
     std::vector<Target> targets;

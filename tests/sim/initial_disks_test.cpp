@@ -5,21 +5,22 @@
 
 namespace {
 
-raft::Disk disk(raft::Term term, std::initializer_list<raft::Entry> entries) {
+raft::Disk disk_with(raft::Term term, std::initializer_list<raft::Entry> entries) {
     raft::Disk disk{.current_term = term};
     for (const raft::Entry& entry : entries)
         disk.log.append(entry);
     return disk;
 }
 
-raft::Entry set(raft::Term term, std::int64_t number) {
+raft::Entry set_entry(raft::Term term, std::int64_t number) {
     return {.term = term, .command = {raft::Op::Set, number}};
 }
 
 sim::Config three_nodes_with_disks() {
-    return {.options = {.nodes = 3},
-            .seed = 7,
-            .disks = {disk(2, {set(1, 5), set(2, 6)}), disk(1, {set(1, 5)}), disk(2, {})}};
+    return {
+        .options = {.nodes = 3},
+        .seed = 7,
+        .disks = {disk_with(2, {set_entry(1, 5), set_entry(2, 6)}), disk_with(1, {set_entry(1, 5)}), disk_with(2, {})}};
 }
 
 TEST(InitialDisks, start_every_node_from_its_own_disk_as_a_follower) {
@@ -55,9 +56,9 @@ TEST(InitialDisks, are_used_when_replaying_an_earlier_time) {
 TEST(InitialDisks, share_memory_for_identical_entries) {
     sim::Config config{.options = {.nodes = 3}};
     for (int node = 0; node < 3; ++node) {
-        raft::Disk& written = config.disks.emplace_back(disk(1, {}));
+        raft::Disk& written = config.disks.emplace_back(disk_with(1, {}));
         for (int i = 0; i < 1000 - node; ++i)
-            written.log.append(set(1, i));
+            written.log.append(set_entry(1, i));
     }
     ASSERT_EQ(shared_until(config.disks[1].log, config.disks[0].log), 0U);
     const sim::World world = sim::make_world(config);

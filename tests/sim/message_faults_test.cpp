@@ -2,12 +2,11 @@
 #include <gtest/gtest.h>
 
 #include "raft/sim/world.h"
+#include "tests/milliseconds.h"
 #include "tests/sim/random_scenario.h"
 
 namespace sim::testing {
 namespace {
-
-constexpr Time kMs = kMillisecond;
 
 // Returns a world in which messages between nodes are in flight.
 World world_with_messages() {

@@ -3,13 +3,12 @@
 
 #include <algorithm>
 
+#include "tests/milliseconds.h"
 #include "tests/sim/random_scenario.h"
 #include "tests/sim/watched_world.h"
 
 namespace sim::testing {
 namespace {
-
-constexpr Time kMs = kMillisecond;
 
 World settled_world(int nodes, std::uint64_t seed = 3) {
     Config config;

@@ -1,12 +1,11 @@
 // A slow disk: a node promises nothing that is not on disk yet, and a crash loses both the write and the held messages.
 #include "raft/sim/simulator.h"
+#include "tests/milliseconds.h"
 #include "tests/sim/random_scenario.h"
 #include "tests/sim/watched_world.h"
 
 namespace sim::testing {
 namespace {
-
-constexpr Time kMs = kMillisecond;
 
 // Messages take a millisecond, and writes take `disk`.
 Config slow_config(int nodes, Time disk = 20 * kMs) {

@@ -5,13 +5,12 @@
 
 #include "raft/sim/choices.h"
 #include "raft/sim/world.h"
+#include "tests/milliseconds.h"
 #include "tests/sim/random_scenario.h"
 #include "tests/sim/watched_world.h"
 
 namespace sim::testing {
 namespace {
-
-constexpr Time kMs = kMillisecond;
 
 // Returns worlds in timed mode with all kinds of faults in progress.
 std::vector<World> random_worlds() {

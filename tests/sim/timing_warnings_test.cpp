@@ -3,13 +3,12 @@
 
 #include <algorithm>
 
+#include "tests/milliseconds.h"
 #include "tests/sim/random_scenario.h"
 #include "tests/sim/watched_world.h"
 
 namespace sim::testing {
 namespace {
-
-constexpr Time kMs = kMillisecond;
 
 bool has_warning(const std::vector<TimingWarning>& warnings, TimingWarningKind kind) {
     return std::ranges::any_of(warnings, [&](const TimingWarning& warning) { return warning.kind == kind; });

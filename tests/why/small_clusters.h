@@ -2,10 +2,9 @@
 #pragma once
 
 #include "raft/history/run.h"
+#include "tests/milliseconds.h"
 
 namespace why_tests {
-
-inline constexpr sim::Time kMs = sim::kMillisecond;
 
 inline constexpr raft::NodeId kA = 0;
 inline constexpr raft::NodeId kB = 1;

@@ -178,19 +178,21 @@ std::vector<std::string> forms_of(std::string_view text) {
     return forms;
 }
 
-char to_lower(char c) {
+char lower_case_letter(char c) {
     return c >= 'A' && c <= 'Z' ? static_cast<char>(c + ('a' - 'A')) : c;
 }
 
 bool is_letter(char c) {
-    return to_lower(c) >= 'a' && to_lower(c) <= 'z';
+    return lower_case_letter(c) >= 'a' && lower_case_letter(c) <= 'z';
 }
 
 // Returns whether the text has `form` as a whole word at byte `at`. It ignores the case of the first letter only: a
 // word may begin a sentence, but names such as matchIndex are fixed.
 bool matches_at(std::string_view text, std::size_t at, std::string_view form) {
     if (at + form.size() > text.size()) return false;
-    if (to_lower(text[at]) != to_lower(form[0]) || text.substr(at + 1, form.size() - 1) != form.substr(1)) return false;
+    if (lower_case_letter(text[at]) != lower_case_letter(form[0]) ||
+        text.substr(at + 1, form.size() - 1) != form.substr(1))
+        return false;
     const std::size_t end = at + form.size();
     const bool starts_word = at == 0 || !is_letter(text[at]) || !is_letter(text[at - 1]);
     const bool ends_word = end == text.size() || !is_letter(text[end - 1]) || !is_letter(text[end]);

@@ -58,8 +58,8 @@ using render::Catalog;
 constexpr std::size_t kMaxSentences = 4;
 
 // Fills in the card of a message. Returns the number of the event that sent it.
-std::uint64_t describe_message(TimelineCard& card, const Session& session, const HoveredItem& hovered,
-                               const Catalog& catalog) {
+std::uint64_t describe_hovered_message(TimelineCard& card, const Session& session, const HoveredItem& hovered,
+                                       const Catalog& catalog) {
     const render::TimelineItem& item = hovered.item;
     const sim::MessageId id = std::get<render::MessageTarget>(item.target).message;
     const history::History& history = session.run().history(hovered.branch);
@@ -154,7 +154,7 @@ TimelineCard make_timeline_card(const Session& session, const TimelineCardKey& k
     std::uint64_t number = item.number;
     history::BranchTime last{hovered.branch, item.at};
     switch (item.kind) {
-        case TimelineItemKind::Message: number = describe_message(card, session, hovered, catalog); break;
+        case TimelineItemKind::Message: number = describe_hovered_message(card, session, hovered, catalog); break;
         case TimelineItemKind::Request:
             number = describe_request(card, session, hovered, key.ended, catalog);
             if (key.ended) last.at = item.ended;

@@ -144,24 +144,24 @@ void add_message_reasons(Collector& c) {
 } // namespace
 
 std::vector<Reason> reasons_for(const Past& past, const PastEvent& event, raft::Index entry_index) {
-    using Kind = PastEvent::Kind;
+    using PastKind = PastEvent::Kind;
     Collector c{past, event, entry_index};
     switch (event.kind) {
-        case Kind::NodeEvent: add_node_event_reasons(c); break;
-        case Kind::Message: add_message_reasons(c); break;
-        case Kind::Client: add_client_reasons(c); break;
-        case Kind::Timer: // A timer that the user fired needs no explanation, and a heartbeat only if it was late.
+        case PastKind::NodeEvent: add_node_event_reasons(c); break;
+        case PastKind::Message: add_message_reasons(c); break;
+        case PastKind::Client: add_client_reasons(c); break;
+        case PastKind::Timer: // A timer that the user fired needs no explanation, and a heartbeat only if it was late.
             if (event.is(PastEvent::kManual)) break;
             add_resumption(c);
             if (event.is_election_timeout()) add_timeout_reasons(c);
             break;
-        case Kind::Disk: { // The cause is what made the node write, or the input that completed the write.
+        case PastKind::Disk: { // The cause is what made the node write, or the input that completed the write.
             const PastEvent cause = past.cause_of(event);
-            const bool is_completed_by_user = cause.kind == Kind::Input && cause.at == event.at;
+            const bool is_completed_by_user = cause.kind == PastKind::Input && cause.at == event.at;
             if (entry_index != kNoEntry || is_completed_by_user) c.add(cause);
             break;
         }
-        case Kind::Input:
+        case PastKind::Input:
             if (resumed_by(event.input()) != raft::kNobody) c.add(last_stop(past, event.number, event.node));
             c.add(past.cause_of(event));
             break;

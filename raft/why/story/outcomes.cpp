@@ -28,7 +28,8 @@ std::uint64_t role_event_at(const history::History& history, raft::NodeId node, 
 }
 
 // Returns the event with which the node that appended the entry stopped leading, or 0 if it still leads.
-std::uint64_t end_of_leadership(const WriteHistory::Append& append, const history::History& history, sim::Time now) {
+std::uint64_t end_of_appending_leader(const WriteHistory::Append& append, const history::History& history,
+                                      sim::Time now) {
     const auto& lane = history.outline().lane(append.leader);
     const sim::Time appended_at = history.event(append.event).record.at;
     auto span = std::ranges::upper_bound(lane, appended_at, {}, &history::RoleSpan::from) - 1;
@@ -128,19 +129,19 @@ const WriteHistory::Append* committed_append(const WriteHistory& write, const si
 } // namespace
 
 WriteOutcome outcome_of_write(const WriteHistory& write, const history::History& history, const sim::World& world) {
-    using Kind = WriteOutcome::Kind;
+    using OutcomeKind = WriteOutcome::Kind;
     if (write.appends.empty()) return {};
     if (const WriteHistory::Append* append = committed_append(write, world)) {
         // With a flaw, the first commit of an index may have been that of another entry.
         const std::uint64_t commit =
             world.config.options.is_correct_raft() ? first_commit_of(append->index, history) : write.commit_event;
         if (commit == 0) return {};
-        return {.kind = Kind::Committed, .append = *append, .since_event = commit};
+        return {.kind = OutcomeKind::Committed, .append = *append, .since_event = commit};
     }
     const WriteHistory::Append& append = write.appends.back();
-    const std::uint64_t deposed = end_of_leadership(append, history, world.now);
+    const std::uint64_t deposed = end_of_appending_leader(append, history, world.now);
     const std::uint64_t lost = deposed == 0 ? 0 : event_that_loses(write, history, world);
-    if (lost != 0) return {.kind = Kind::Lost, .append = append, .since_event = std::max(lost, deposed)};
+    if (lost != 0) return {.kind = OutcomeKind::Lost, .append = append, .since_event = std::max(lost, deposed)};
 
     raft::NodeSet holders;
     for (const sim::Server& server : world.servers) {
@@ -150,8 +151,8 @@ WriteOutcome outcome_of_write(const WriteHistory& write, const history::History&
     const raft::NodeSet members = all_members(world.servers[append.leader].node.configuration);
     const int copies = holders.intersection_with(members).size();
     if (deposed == 0 && copies < raft::majority_of(members.size()))
-        return {Kind::LacksCopies, append, copies, members.size(), since};
-    return {Kind::Open, append, holders.size(), world.node_count(), since};
+        return {OutcomeKind::LacksCopies, append, copies, members.size(), since};
+    return {OutcomeKind::Open, append, holders.size(), world.node_count(), since};
 }
 
 OpenElection open_election(raft::Term term, sim::Time from, const history::History& history, const sim::World& world) {

@@ -12,13 +12,13 @@
 #include "raft/file/scenario/scenario.h"
 #include "raft/sim/random.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 #include "tests/source_folder.h"
 
 namespace {
 
 using app::ShareLink;
 using app_tests::Interface;
-constexpr sim::Time kMs = sim::kMillisecond;
 
 // Compresses the text with zlib and encodes it as base64url, as the web page does.
 std::string packed(const std::string& text) {

@@ -14,7 +14,7 @@ inline std::string teacher_copy() {
 }
 
 inline practice::Assignment assignment_in(const std::filesystem::path& path) {
-    return std::get<practice::Assignment>(app::read_assignment(read_text_file(path), shipped()));
+    return std::get<practice::Assignment>(app::read_assignment(read_text_file(path), shipped_challenges()));
 }
 
 inline void open_as_file(Interface& ui, const std::string& name, const std::string& text) {

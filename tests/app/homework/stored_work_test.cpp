@@ -17,7 +17,7 @@ Setup window_in(const TempFolder& folder) {
     return {.scenario = quiet_scenario(), .folder = folder.path()};
 }
 
-void begin_homework(Interface& ui) {
+void begin_sample_homework(Interface& ui) {
     ui.run_frames();
     open_as_file(ui, "students.json", app::student_copy(assignment_in(teacher_copy())));
     sign_in(ui, "Student 1");
@@ -34,16 +34,16 @@ TEST(StoredWork, two_windows_keep_each_others_answers) {
     const TempFolder folder;
     Interface first(window_in(folder));
     Interface second(window_in(folder));
-    begin_homework(first);
+    begin_sample_homework(first);
     answer_task(first, "safe");
-    begin_homework(second);
+    begin_sample_homework(second);
     answer_task(second, "possible");
     answer_task(first, "lead");
     const auto has_all = ElementsAre(Key("lead"), Key("possible"), Key("safe"));
     second.run_frames();
     EXPECT_THAT(open_answers(second), has_all) << "either window can hand in";
     Interface later(window_in(folder));
-    begin_homework(later);
+    begin_sample_homework(later);
     EXPECT_THAT(open_answers(later), has_all);
 }
 
@@ -62,7 +62,7 @@ TEST(StoredWork, a_task_that_is_open_in_two_windows_continues_in_either) {
 TEST(StoredWork, opening_another_version_of_the_homework_loses_no_answer) {
     const TempFolder folder;
     Interface first(window_in(folder));
-    begin_homework(first);
+    begin_sample_homework(first);
     answer_task(first, "safe");
     first.choose({"task_safe"});
     std::string other = app::student_copy(assignment_in(teacher_copy()));
@@ -160,13 +160,13 @@ TEST(StoredWork, the_screen_warns_and_offers_a_file_for_as_long_as_answers_canno
     const TempFolder folder;
     app::write_user_file(folder.path() / "state", "a file is in the way of the folder");
     Interface ui(window_in(folder));
-    begin_homework(ui);
+    begin_sample_homework(ui);
     answer_task(ui, "safe");
     ui.program().idle(600);
     ui.choose({"task_lead"});
     save_as(ui, "storage.save", folder.path() / "answers.txt");
     Interface elsewhere;
-    begin_homework(elsewhere);
+    begin_sample_homework(elsewhere);
     elsewhere.apply(app::OpenFile{(folder.path() / "answers.txt").string()});
     EXPECT_THAT(open_answers(elsewhere), ElementsAre(Key("safe")));
 
@@ -177,7 +177,7 @@ TEST(StoredWork, the_screen_warns_and_offers_a_file_for_as_long_as_answers_canno
     ui.run_frames();
     EXPECT_FALSE(ui.exists("storage.save"));
     Interface later(window_in(folder));
-    begin_homework(later);
+    begin_sample_homework(later);
     EXPECT_THAT(open_answers(later), ElementsAre(Key("safe")));
 }
 
@@ -265,12 +265,12 @@ TEST(StoredWork, ctrl_s_saves_the_assignment_and_asks_only_if_it_has_no_file_of_
 
 TEST(StoredWork, start_again_can_be_undone_in_a_challenge_even_after_a_crash) {
     Interface ui;
-    begin_homework(ui);
+    begin_sample_homework(ui);
     ui.choose({"task_own", "node B", "timeout B", "deliver 0", "deliver 2"});
     ASSERT_TRUE(challenge_of(ui).is_finished());
     ui.choose({"practice.restart", "node B", "timeout B"});
     Interface later({.folder = ui.folder()});
-    begin_homework(later);
+    begin_sample_homework(later);
     later.choose({"task_own", "menu.undo", "menu.undo", "back"});
     EXPECT_TRUE(screen_as<app::AssignmentScreen>(later).work().stored().finished.contains("own"));
 }

@@ -14,7 +14,7 @@ TEST(StudentCopy, has_the_identity_and_the_digests_of_the_teachers_copy) {
         const practice::Assignment original = assignment_in(stored_file(name));
         const std::string text = app::student_copy(original);
         EXPECT_THAT(text, testing::Not(testing::AnyOf(testing::HasSubstr("SECRET"), testing::HasSubstr("wrong_line"))));
-        const auto copy = std::get<practice::Assignment>(app::read_assignment(text, shipped()));
+        const auto copy = std::get<practice::Assignment>(app::read_assignment(text, shipped_challenges()));
         EXPECT_EQ(copy.fingerprint, original.fingerprint) << name;
         const auto essence = [](const practice::Exercise& task) {
             return std::tie(task.id, task.digest, task.points, task.setup, task.text);
@@ -44,7 +44,7 @@ TEST(StudentCopy, cannot_be_edited_into_a_file_that_judges_lines) {
     for (const char* key : {"for_students", "homework"}) {
         auto copy = nlohmann::json::parse(read_text_file(stored_file("students-copy/students.json")));
         copy.erase(key);
-        const app::LoadedAssignment loaded = app::read_assignment(copy.dump(), shipped());
+        const app::LoadedAssignment loaded = app::read_assignment(copy.dump(), shipped_challenges());
         EXPECT_EQ(std::get<file::Problem>(loaded).location, "step 1 'the-code': task.wrong_line");
     }
 }

@@ -86,7 +86,7 @@ inline void save_as(Interface& ui, std::string_view button, const std::filesyste
 }
 
 // Returns the challenges that come with the program.
-inline const practice::Assignment& shipped() {
+inline const practice::Assignment& shipped_challenges() {
     static const auto kChallenges = std::get<practice::Assignment>(app::load_challenges(assets()));
     return kChallenges;
 }
@@ -95,7 +95,7 @@ inline const practice::Assignment& shipped() {
 inline std::vector<std::string> cases_of_drill(std::string_view id) {
     const auto kind = std::ranges::find(lesson::kQuestionKinds, id) - lesson::kQuestionKinds.begin();
     if (kind == std::ssize(lesson::kQuestionKinds))
-        return std::ranges::find(shipped().exercises, id, &practice::Exercise::id)->task.cases;
+        return std::ranges::find(shipped_challenges().exercises, id, &practice::Exercise::id)->task.cases;
     const std::vector<std::string_view> cases = practice::cases_of(static_cast<lesson::QuestionKind>(kind));
     return {cases.begin(), cases.end()};
 }

@@ -3,29 +3,18 @@
 
 #include <gtest/gtest.h>
 
+#include "tests/app/common_steps.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
 using app::Session;
+using app_tests::apply_at;
+using app_tests::english;
 using app_tests::Interface;
+using app_tests::paused_session;
 using Inputs = std::vector<sim::TimedInput>;
-constexpr sim::Time kMs = sim::kMillisecond;
-
-const render::Catalog& english() {
-    return app_tests::languages().get("en").catalog;
-}
-
-Session paused_session() {
-    Session session(app_tests::quiet_scenario());
-    session.set_playing(false);
-    return session;
-}
-
-void apply_at(Session& session, sim::Time at, const sim::Input& input) {
-    session.apply(app::GoTo{at * kMs});
-    session.apply(app::ApplyInputs{input});
-}
 
 TEST(Branches, replaced_branches_are_named_and_can_be_shown_later) {
     Session session = paused_session();

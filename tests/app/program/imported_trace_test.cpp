@@ -13,13 +13,13 @@
 #include "raft/sim/imported_trace.h"
 #include "render/stage/stage_scene.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 #include "tests/picture/scene_checks.h"
 #include "tests/source_folder.h"
 
 namespace {
 
 using app_tests::Interface;
-constexpr sim::Time kMs = sim::kMillisecond;
 
 std::string trace_file() {
     return (tests::source_folder() / "assets" / "traces" / "etcd.jsonl").string();

@@ -4,11 +4,11 @@
 #include <gtest/gtest.h>
 
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
 using app_tests::Interface;
-constexpr sim::Time kMs = sim::kMillisecond;
 
 ImGuiInputEvent key_event(ImGuiKey key, bool down) {
     ImGuiInputEvent event;

@@ -21,7 +21,7 @@ void tab_and_enter(Interface& ui, std::string_view id) {
     ui.key(ImGuiKey_Enter);
 }
 
-void answer_question(Interface& ui) {
+void answer_question_by_keys(Interface& ui) {
     tab_and_enter(ui, "choice_" + quiz_of(ui).quiz().choices.front());
     ASSERT_NE(quiz_of(ui).given(), nullptr);
 }
@@ -29,7 +29,7 @@ void answer_question(Interface& ui) {
 TEST(KeyboardOnly, tab_works_on_a_screen_that_enter_has_opened_and_after_going_back) {
     Interface ui({.page = "place=practice"});
     tab_and_enter(ui, "question=safe");
-    answer_question(ui);
+    answer_question_by_keys(ui);
     tab_and_enter(ui, "back");
     tab_and_enter(ui, "challenge=elect-a-leader");
     EXPECT_TRUE(tab_to(ui, "practice.hint"));
@@ -37,13 +37,13 @@ TEST(KeyboardOnly, tab_works_on_a_screen_that_enter_has_opened_and_after_going_b
 
 TEST(KeyboardOnly, tab_goes_on_from_a_control_that_has_become_disabled) {
     Interface ui({.page = "question=safe"});
-    answer_question(ui);
+    answer_question_by_keys(ui);
     tab_and_enter(ui, "practice.next");
     ASSERT_FALSE(ui.enabled("practice.next"));
     const std::string question = ui.program().screen_reader_text();
     ui.key(ImGuiKey_Enter);
     EXPECT_EQ(ui.program().screen_reader_text(), question) << "Enter does not press the disabled button";
-    answer_question(ui);
+    answer_question_by_keys(ui);
 }
 
 TEST(KeyboardOnly, the_solved_questions_of_a_kind_lead_to_the_next_item) {
@@ -87,7 +87,7 @@ TEST(KeyboardOnly, enter_on_the_buttons_of_a_lesson_leads_through_it_and_to_the_
     EXPECT_TRUE(tab_to(ui, "main_menu"));
 }
 
-void answer_correctly(Interface& ui) {
+void answer_correctly_by_keys(Interface& ui) {
     for (const std::string& id : right_buttons(quiz_of(ui).quiz()))
         tab_and_enter(ui, id);
     if (ui.exists("quiz.check")) tab_and_enter(ui, "quiz.check");
@@ -112,7 +112,7 @@ void go_on(Interface& ui) {
     } else if (is_challenge && !challenge_of(ui).is_finished()) {
         play_hinted_move(ui);
     } else if (!is_challenge && quiz_of(ui).given() == nullptr) {
-        answer_correctly(ui);
+        answer_correctly_by_keys(ui);
     } else {
         tab_and_enter(ui, "practice.next");
     }

@@ -12,11 +12,11 @@
 #include "app/play/files/autosave.h"
 #include "raft/file/scenario/scenario.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
 using app_tests::Interface;
-constexpr sim::Time kMs = sim::kMillisecond;
 
 // Applies an input, sometimes in the past so that there are several branches.
 void apply_input(Interface& ui, int i) {

@@ -35,7 +35,7 @@ void expect_large(const render::Scene& stage, float height) {
     }
 }
 
-void finish_step(Interface& ui) {
+void finish_and_draw_step(Interface& ui) {
     while (ui.program().lesson()->phase() != app::LessonPlayer::Phase::Finished)
         ui.program().apply(app::ContinueLesson{});
     ui.run_frames(2);
@@ -55,7 +55,7 @@ TEST_P(PresentedLesson, has_large_text_and_shows_what_it_highlights) {
         for (std::size_t step = 0; step < lesson.steps.size(); step += 3) {
             ui.program().apply(app::GoToStep{step});
             ui.run_frames(2);
-            finish_step(ui);
+            finish_and_draw_step(ui);
             EXPECT_GE(base_font_size(), fonts::imgui_size(render::kMinNormalTextFraction * size.y) - 0.5F);
             expect_large(ui.program().memory().stage, size.y);
             const app::LessonFocus focus = app::focus_of(lesson, step, ui.world());
@@ -137,7 +137,7 @@ TEST(LargeText, enlarges_text_and_keeps_nodes_large) {
                               .lesson = lesson});
                 if (*lesson != 0) {
                     ui.program().apply(app::GoToStep{40});
-                    finish_step(ui);
+                    finish_and_draw_step(ui);
                 } else {
                     ui.pause_at(500'000);
                 }

@@ -3,13 +3,14 @@
 #include <gtest/gtest.h>
 
 #include "app/play/commands/cluster_commands.h"
+#include "tests/app/common_steps.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
 using app_tests::Interface;
-constexpr sim::Time kMs = sim::kMillisecond;
-constexpr sim::Time kSettled = 600 * kMs; // there is a leader by then
+using app_tests::kSettled;
 
 raft::NodeId leader_of(Interface& ui) {
     return sim::current_leader(ui.world()).value();

@@ -3,11 +3,11 @@
 
 #include "app/system/file_system.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
 using app_tests::Interface;
-constexpr sim::Time kMs = sim::kMillisecond;
 
 TEST(OpenedRun, clears_the_selection_of_the_previous_run) {
     Interface ui;

@@ -8,11 +8,11 @@
 #include "app/play/files/autosave.h"
 #include "app/system/file_system.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
 using app_tests::Interface;
-constexpr sim::Time kMs = sim::kMillisecond;
 
 file::Scenario autosaved_scenario(Interface& ui) {
     const auto last = app::AutosaveFile(ui.folder() / "state" / "last.json").load_last();

@@ -8,16 +8,17 @@
 
 #include "app/play/files/open_document.h"
 #include "app/play/lesson/lesson_focus.h"
+#include "tests/app/common_steps.h"
 #include "tests/app/interface.h"
 
 namespace {
 
 using app_tests::Interface;
+using app_tests::kTouchSize;
 
 constexpr std::array<ImVec2, 5> kScreens{ImVec2{393, 660}, {412, 785}, {915, 340}, {683, 325}, {360, 640}};
-constexpr float kTouchSize = 44;
 
-Interface phone(ImVec2 size, const std::string& lesson = {}, const char* language = "en") {
+Interface phone_interface(ImVec2 size, const std::string& lesson = {}, const char* language = "en") {
     return Interface({.scenario = app_tests::quiet_scenario(),
                       .settings = {.language = language},
                       .size = size,
@@ -25,7 +26,7 @@ Interface phone(ImVec2 size, const std::string& lesson = {}, const char* languag
                       .pointing_device = app::PointingDevice::Touch});
 }
 
-std::string describe(ImVec2 size) {
+std::string describe_size(ImVec2 size) {
     return std::to_string(static_cast<int>(size.x)) + " × " + std::to_string(static_cast<int>(size.y));
 }
 
@@ -39,7 +40,7 @@ TEST(Phone, shows_dialog_buttons_without_scrolling) {
         for (const char* language : {"en", "zh"}) {
             for (const app::Dialog dialog : {app::Dialog::NewCluster, app::Dialog::Timing, app::Dialog::RunUntil,
                                              app::Dialog::Film, app::Dialog::Open, app::Dialog::Save}) {
-                Interface ui = phone(size, {}, language);
+                Interface ui = phone_interface(size, {}, language);
                 ui.pause_at(500'000);
                 ui.apply(app::ShowDialog{dialog});
                 ui.run_frames(3);
@@ -49,14 +50,15 @@ TEST(Phone, shows_dialog_buttons_without_scrolling) {
                 ASSERT_NE(window, nullptr);
                 for (const char* button : {"accept", "cancel"})
                     EXPECT_TRUE(is_tappable_within(ui, button, window->Rect()))
-                        << button << " of dialog " << static_cast<int>(dialog) << ", " << describe(size) << language;
+                        << button << " of dialog " << static_cast<int>(dialog) << ", " << describe_size(size)
+                        << language;
             }
         }
     }
 }
 
 TEST(Phone, keeps_the_active_field_above_the_keyboard) {
-    Interface ui = phone({393, 660});
+    Interface ui = phone_interface({393, 660});
     ui.apply(app::ShowDialog{app::Dialog::NewCluster});
     ui.click("more_settings");
     ui.run_frames(5); // the focus moves to the first control
@@ -83,19 +85,19 @@ TEST(Phone, notices_do_not_cover_nodes) {
     };
     for (const ImVec2 size : {ImVec2{393, 660}, ImVec2{412, 785}}) {
         for (const char* language : {"en", "zh"}) {
-            Interface ui = phone(size, {}, language);
+            Interface ui = phone_interface(size, {}, language);
             ui.pause_at(500'000);
             ui.apply(app::ShowNotice{{.key = "gesture.cuts_none", .values = {}}});
-            expect_nodes_uncovered(ui, "one line, " + describe(size) + language);
+            expect_nodes_uncovered(ui, "one line, " + describe_size(size) + language);
             ui.apply(app::ApplyInputs{sim::Kill{1}});
             ui.pause_at(300'000);
             ui.apply(app::ApplyInputs{sim::Kill{2}});
             EXPECT_TRUE(ui.exists("bring_back"));
-            expect_nodes_uncovered(ui, "with a button, " + describe(size) + language);
-            Interface lesson = phone(size, "walkthrough", language);
+            expect_nodes_uncovered(ui, "with a button, " + describe_size(size) + language);
+            Interface lesson = phone_interface(size, "walkthrough", language);
             lesson.apply(app::GoToStep{30});
             lesson.apply(app::ShowNotice{{.key = "gesture.cuts_none", .values = {}}});
-            expect_nodes_uncovered(lesson, "lesson, " + describe(size) + language);
+            expect_nodes_uncovered(lesson, "lesson, " + describe_size(size) + language);
         }
     }
 }
@@ -112,7 +114,7 @@ TEST(Phone, shows_an_unmet_condition_without_scrolling) {
             ui.apply(app::AskWhyNot{claim});
             ui.run_frames(3);
             EXPECT_TRUE(is_tappable_within(ui, "reason_1", app_tests::window_of("###panel")->Rect()))
-                << describe(size) << ", claim " << claim.index();
+                << describe_size(size) << ", claim " << claim.index();
         }
     }
 }
@@ -120,9 +122,9 @@ TEST(Phone, shows_an_unmet_condition_without_scrolling) {
 TEST(Phone, first_step_has_a_button_that_leaves_the_lesson) {
     for (const char* language : {"en", "zh"}) {
         for (const ImVec2 size : {kScreens[0], kScreens[1], kScreens[2]}) {
-            Interface ui = phone(size, "walkthrough", language);
+            Interface ui = phone_interface(size, "walkthrough", language);
             ui.choose({"home", "place_play"});
-            EXPECT_EQ(ui.program().lesson(), nullptr) << describe(size);
+            EXPECT_EQ(ui.program().lesson(), nullptr) << describe_size(size);
         }
     }
 }
@@ -137,13 +139,13 @@ TEST(Phone, shows_the_followers_table_when_a_step_refers_to_it) {
     std::ofstream(path) << text;
     for (const ImVec2 size : kScreens) {
         for (const char* language : {"en", "zh"}) {
-            Interface ui = phone(size, "log-matching", language);
+            Interface ui = phone_interface(size, "log-matching", language);
             ui.apply(app::OpenLesson{path, {}});
             int steps = 0;
             for (std::size_t step = 0; step < ui.program().lesson()->lesson().steps.size(); ++step) {
                 ui.apply(app::GoToStep{step});
                 if (!app::focus_of(*ui.program().lesson(), ui.world()).points_at(app::Panel::Inspector)) continue;
-                const std::string where = describe(size) + language + ", step " + std::to_string(step + 1);
+                const std::string where = describe_size(size) + language + ", step " + std::to_string(step + 1);
                 const ImGuiWindow* panel = app_tests::window_of("###node");
                 ASSERT_NE(panel, nullptr) << where;
                 const ImGuiTable* table = ImGui::TableFindByID(ImHashStr("###followers", 0, panel->ID));
@@ -159,18 +161,18 @@ TEST(Phone, shows_the_followers_table_when_a_step_refers_to_it) {
 TEST(Phone, text_can_be_enlarged_and_controls_stay_on_screen) {
     for (const ImVec2 size : kScreens) {
         for (const char* language : {"en", "zh"}) {
-            Interface ui = phone(size, "walkthrough", language);
+            Interface ui = phone_interface(size, "walkthrough", language);
             const float before = ImGui::GetStyle().FontSizeBase;
             ui.apply(app::TextLarger{});
-            EXPECT_GT(ImGui::GetStyle().FontSizeBase, before) << describe(size);
+            EXPECT_GT(ImGui::GetStyle().FontSizeBase, before) << describe_size(size);
             for (int more = 0; more < 10; ++more)
                 ui.apply(app::TextLarger{});
             ui.apply(app::GoToStep{2});
             for (const char* control : {"title_menu", "main_menu", "lesson_back", "lesson_continue"}) {
                 const auto rect = ui.rect_of(control);
                 ASSERT_TRUE(rect) << control;
-                EXPECT_GE(rect->x, 0) << control << describe(size);
-                EXPECT_LE(rect->right(), size.x) << control << describe(size);
+                EXPECT_GE(rect->x, 0) << control << describe_size(size);
+                EXPECT_LE(rect->right(), size.x) << control << describe_size(size);
             }
         }
     }
@@ -178,18 +180,18 @@ TEST(Phone, text_can_be_enlarged_and_controls_stay_on_screen) {
 
 TEST(Phone, shows_the_branch_buttons_side_by_side) {
     for (const ImVec2 size : {kScreens[0], kScreens[1], kScreens[4]}) {
-        Interface ui = phone(size);
+        Interface ui = phone_interface(size);
         for (const sim::Time at : {900'000, 700'000, 500'000}) {
             ui.pause_at(at);
             ui.apply(app::ApplyInputs{sim::Kill{1}});
         }
         const ImGuiWindow* strip = app_tests::window_of("###futures");
-        ASSERT_NE(strip, nullptr) << describe(size);
+        ASSERT_NE(strip, nullptr) << describe_size(size);
         float left = 0;
         for (const char* button : {"more_futures", "compare_futures", "shown_future"}) {
-            ASSERT_TRUE(ui.exists(button)) << button << describe(size);
-            EXPECT_TRUE(is_tappable_within(ui, button, strip->Rect())) << button << describe(size);
-            EXPECT_GE(ui.rect_of(button)->x, left) << button << describe(size);
+            ASSERT_TRUE(ui.exists(button)) << button << describe_size(size);
+            EXPECT_TRUE(is_tappable_within(ui, button, strip->Rect())) << button << describe_size(size);
+            EXPECT_GE(ui.rect_of(button)->x, left) << button << describe_size(size);
             left = ui.rect_of(button)->right();
         }
         ui.click("shown_future");
@@ -199,40 +201,40 @@ TEST(Phone, shows_the_branch_buttons_side_by_side) {
 
 TEST(Phone, help_can_be_closed_at_any_scroll_position) {
     for (const ImVec2 size : kScreens) {
-        Interface ui = phone(size);
+        Interface ui = phone_interface(size);
         ui.apply(app::ShowDialog{app::Dialog::Help});
         ui.click("help_words");
         ui.wheel({size.x / 2, size.y * 0.7F}, -20);
         ui.run_frames(20);
-        EXPECT_GT(app_tests::window_of("###body")->Scroll.y, 0) << describe(size);
+        EXPECT_GT(app_tests::window_of("###body")->Scroll.y, 0) << describe_size(size);
         const ImRect dialog = app_tests::window_of("###help_window")->Rect();
-        EXPECT_TRUE(is_tappable_within(ui, "close", dialog)) << describe(size);
-        EXPECT_TRUE(is_tappable_within(ui, "help_words", dialog)) << describe(size);
-        EXPECT_LE(ui.rect_of("help_words")->right(), dialog.Max.x) << describe(size);
+        EXPECT_TRUE(is_tappable_within(ui, "close", dialog)) << describe_size(size);
+        EXPECT_TRUE(is_tappable_within(ui, "help_words", dialog)) << describe_size(size);
+        EXPECT_LE(ui.rect_of("help_words")->right(), dialog.Max.x) << describe_size(size);
         ui.click("help_signs");
-        EXPECT_EQ(app_tests::window_of("###body")->Scroll.y, 0) << describe(size);
+        EXPECT_EQ(app_tests::window_of("###body")->Scroll.y, 0) << describe_size(size);
         ui.click("close");
-        EXPECT_EQ(app_tests::window_of("###help_window"), nullptr) << describe(size);
+        EXPECT_EQ(app_tests::window_of("###help_window"), nullptr) << describe_size(size);
     }
 }
 
 TEST(Phone, last_step_hides_the_timeline_and_fits_the_explore_button) {
     for (const ImVec2 size : kScreens) {
         for (const char* language : {"en", "zh"}) {
-            Interface ui = phone(size, "walkthrough", language);
+            Interface ui = phone_interface(size, "walkthrough", language);
             ui.apply(app::GoToStep{ui.program().lesson()->lesson().steps.size() - 1});
             while (ui.program().lesson()->phase() != app::LessonPlayer::Phase::Finished)
                 ui.apply(app::ContinueLesson{});
-            EXPECT_EQ(app_tests::window_of("###timeline"), nullptr) << describe(size);
+            EXPECT_EQ(app_tests::window_of("###timeline"), nullptr) << describe_size(size);
             const render::Rect card = ui.program().memory().card_rect;
             const auto explore = ui.rect_of("lesson_explore");
             const auto back = ui.rect_of("lesson_back");
-            ASSERT_TRUE(explore && back) << describe(size);
-            EXPECT_LE(ui.rect_of("lesson_next").value().right(), card.right()) << describe(size);
-            EXPECT_LE(explore->right(), back->x) << describe(size);
-            EXPECT_GE(explore->x, card.x) << describe(size);
+            ASSERT_TRUE(explore && back) << describe_size(size);
+            EXPECT_LE(ui.rect_of("lesson_next").value().right(), card.right()) << describe_size(size);
+            EXPECT_LE(explore->right(), back->x) << describe_size(size);
+            EXPECT_GE(explore->x, card.x) << describe_size(size);
             if (const auto dot = ui.rect_of("beat4")) {
-                EXPECT_LE(dot->right(), explore->x) << describe(size);
+                EXPECT_LE(dot->right(), explore->x) << describe_size(size);
             }
         }
     }
@@ -240,7 +242,7 @@ TEST(Phone, last_step_hides_the_timeline_and_fits_the_explore_button) {
 
 TEST(Phone, paused_lesson_hint_is_not_cut_to_a_fragment) {
     for (const ImVec2 size : kScreens) {
-        Interface ui = phone(size, "walkthrough");
+        Interface ui = phone_interface(size, "walkthrough");
         ui.apply(app::ApplyInputs{sim::Kill{0}});
         std::string text;
         ui.in_frame([&] {
@@ -249,10 +251,10 @@ TEST(Phone, paused_lesson_hint_is_not_cut_to_a_fragment) {
             text = ImGui::GetCurrentContext()->LogBuffer.c_str();
             ImGui::LogFinish();
         });
-        EXPECT_NE(text.find("Lesson paused."), std::string::npos) << describe(size);
+        EXPECT_NE(text.find("Lesson paused."), std::string::npos) << describe_size(size);
         const std::size_t hint = text.find("Tr"); // "Try anything, then go back."
         if (hint != std::string::npos) {
-            EXPECT_GT(text.find("…", hint), hint + 8) << describe(size);
+            EXPECT_GT(text.find("…", hint), hint + 8) << describe_size(size);
         }
     }
 }
@@ -279,13 +281,13 @@ TEST(Phone, scrolls_to_the_answer_when_a_what_if_branch_is_shown) {
 TEST(Phone, notices_do_not_cover_playback_buttons_in_landscape) {
     for (const ImVec2 size : {kScreens[2], kScreens[3]}) {
         for (const char* lesson : {"", "walkthrough"}) {
-            Interface ui = phone(size, lesson);
+            Interface ui = phone_interface(size, lesson);
             ui.apply(app::ShowNotice{{.key = "gesture.cuts_none", .values = {}}});
             const ImGuiWindow* notice = app_tests::window_of("###notice");
             ASSERT_NE(notice, nullptr);
             EXPECT_LE(notice->Rect().Max.y, ui.rect_of(*lesson == 0 ? "play" : "lesson_continue").value().y)
-                << describe(size);
-            EXPECT_LE(notice->Rect().Max.x, size.x) << describe(size);
+                << describe_size(size);
+            EXPECT_LE(notice->Rect().Max.x, size.x) << describe_size(size);
         }
     }
 }
@@ -300,13 +302,13 @@ TEST(Phone, events_fill_most_of_the_side_panel) {
         ui.apply(app::ShowTab{app::Tab::Events});
         const ImGuiWindow* panel = app_tests::window_of("###panel");
         const ImGuiWindow* events = app_tests::window_of("###events");
-        ASSERT_TRUE(panel != nullptr && events != nullptr) << describe(size);
-        EXPECT_GT(events->Size.y, panel->Size.y * 0.6F) << describe(size);
+        ASSERT_TRUE(panel != nullptr && events != nullptr) << describe_size(size);
+        EXPECT_GT(events->Size.y, panel->Size.y * 0.6F) << describe_size(size);
     }
 }
 
 TEST(Phone, drawing_hint_disappears_once_the_line_is_drawn) {
-    Interface ui = phone({393, 660});
+    Interface ui = phone_interface({393, 660});
     ui.pause_at(500'000);
     ui.apply(app::SetLineTool{app::LineTool::Cut});
     ui.apply(app::ShowNotice{{.key = "gesture.cuts_none", .values = {}}});
@@ -317,7 +319,7 @@ TEST(Phone, drawing_hint_disappears_once_the_line_is_drawn) {
 }
 
 TEST(Phone, tapping_a_disabled_button_explains_why) {
-    Interface ui = phone({393, 660});
+    Interface ui = phone_interface({393, 660});
     ui.pause_at(0);
     ASSERT_FALSE(ui.enabled("step_back"));
     ui.click_at(ui.rect_of("step_back").value().center());

@@ -14,7 +14,8 @@ std::string homework_file(const std::string& folder, const std::string& name) {
 }
 
 void begin_homework(Interface& ui, const std::string& folder, std::string_view student) {
-    const auto loaded = app::read_assignment(read_text_file(homework_file(folder, "assignment.json")), shipped());
+    const auto loaded =
+        app::read_assignment(read_text_file(homework_file(folder, "assignment.json")), shipped_challenges());
     ui.apply(app::OpenPastedText{app::student_copy(std::get<practice::Assignment>(loaded))});
     fill_field(ui, "student", student);
     ui.press("Enter");

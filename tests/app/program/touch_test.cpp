@@ -7,13 +7,13 @@
 #include <string>
 
 #include "app/play/commands/command_table.h"
+#include "tests/app/common_steps.h"
 #include "tests/app/interface.h"
 
 namespace {
 
 using app_tests::Interface;
-
-constexpr float kTouchSize = 44; // WCAG 2.2, 2.5.5
+using app_tests::kTouchSize;
 
 struct Device {
     ImVec2 size;

@@ -53,7 +53,7 @@ void check_explorer(Moment& moment) {
     if (explorer.finding()) check_story(moment, explorer.finding()->scenario);
 }
 
-void add(Registry& registry, Keys keys, bool (*is_true)(const Phrase&, const Example&)) {
+void add_about_example(Registry& registry, Keys keys, bool (*is_true)(const Phrase&, const Example&)) {
     registry.statements(keys, [is_true](const Phrase& said, const Context& context) {
         return is_true(said, context.detail<Example>());
     });
@@ -69,7 +69,7 @@ bool is_named(const Phrase& said, const raft::Message& message) {
 }
 
 void add_steps(Registry& registry) {
-    add(registry, {"story.wins", "story.wins_alone"}, [](const Phrase& said, const Example& example) {
+    add_about_example(registry, {"story.wins", "story.wins_alone"}, [](const Phrase& said, const Example& example) {
         if (said.has("voters") && !std::cmp_equal(said.number("count"), said.nodes("voters").size())) return false;
         return example.acts(NodeEventKind::BecomesLeader, [&](const Step& step) {
             // The voters other than the winner. A node that wins as its timer fires has none.
@@ -79,11 +79,11 @@ void add_steps(Registry& registry) {
                    voters == (said.has("voters") ? said.nodes("voters") : raft::NodeSet());
         });
     });
-    add(registry, {"story.campaigns"}, [](const Phrase& said, const Example& example) {
+    add_about_example(registry, {"story.campaigns"}, [](const Phrase& said, const Example& example) {
         return example.acts(NodeEventKind::StartsElection,
                             [&](const Step& step) { return is_in_term(said, step.after()); });
     });
-    add(registry, {"story.still_leads"}, [](const Phrase& said, const Example& example) {
+    add_about_example(registry, {"story.still_leads"}, [](const Phrase& said, const Example& example) {
         return std::ranges::any_of(example.events(), [&](const Event& event) {
             const auto is_newer = [&](const sim::Server& server) {
                 return server.node.current_term >= said.number("newer");
@@ -93,13 +93,13 @@ void add_steps(Registry& registry) {
                    node->current_term < said.number("newer") && std::ranges::any_of(event.world->servers, is_newer);
         });
     });
-    add(registry, {"story.duplicated"}, [](const Phrase& said, const Example& example) {
+    add_about_example(registry, {"story.duplicated"}, [](const Phrase& said, const Example& example) {
         return std::ranges::any_of(example.events(), [&](const Event& event) {
             const auto* sent = event.as<Transmitted>();
             return sent != nullptr && sent->in_flight.duplicate && is_named(said, sent->in_flight.message);
         });
     });
-    add(registry, {"story.arrives_late"}, [](const Phrase& said, const Example& example) {
+    add_about_example(registry, {"story.arrives_late"}, [](const Phrase& said, const Example& example) {
         return std::ranges::any_of(example.events(), [&](const Event& event) {
             const auto* message = event.as<Transmitted>();
             if (message == nullptr || message->kind != sim::MessageEvent::Kind::Delivered) return false;
@@ -112,7 +112,7 @@ void add_steps(Registry& registry) {
                    std::ranges::any_of(example.run->steps, acts_meanwhile);
         });
     });
-    add(registry, {"story.old_entry"}, [](const Phrase& said, const Example& example) {
+    add_about_example(registry, {"story.old_entry"}, [](const Phrase& said, const Example& example) {
         return example.acts(NodeEventKind::Commits, [&](const Step& step) {
             const raft::Node& leader = step.after();
             return leader.commit_index == said.number("index") &&
@@ -120,12 +120,12 @@ void add_steps(Registry& registry) {
                    said.number("entry_term") < leader.current_term;
         });
     });
-    add(registry, {"story.broken_rule"}, [](const Phrase& said, const Example& example) {
+    add_about_example(registry, {"story.broken_rule"}, [](const Phrase& said, const Example& example) {
         const std::string& key = said.phrase("name").key;
         return example.run->end.config.options.broken_rules().contains(
             raft::find_rule(key.substr(key.find('.') + 1)).value());
     });
-    add(registry, {"story.errs", "story.ignores"}, [](const Phrase& said, const Example& example) {
+    add_about_example(registry, {"story.errs", "story.ignores"}, [](const Phrase& said, const Example& example) {
         const std::string& key = said.phrase("name").key;
         return explore::contains(explore::flaws_of(example.run->end.config),
                                  explore::find_flaw(key.substr(key.find('.') + 1)).value());
@@ -133,7 +133,7 @@ void add_steps(Registry& registry) {
 }
 
 void add_endings(Registry& registry) {
-    add(registry, {"story.violated"}, [](const Phrase& said, const Example& example) {
+    add_about_example(registry, {"story.violated"}, [](const Phrase& said, const Example& example) {
         const auto& scenario = std::any_cast<const file::Scenario&>(example.detail);
         const check::Trial trial =
             check::play({.config = scenario.config, .inputs = scenario.inputs, .until = *scenario.until});
@@ -142,27 +142,27 @@ void add_endings(Registry& registry) {
         return std::ranges::any_of(trial.violations,
                                    [&](const check::Violation& found) { return key.ends_with(id_of(found)); });
     });
-    add(registry, {"story.no_answer"}, [](const Phrase&, const Example& example) {
+    add_about_example(registry, {"story.no_answer"}, [](const Phrase&, const Example& example) {
         const file::Scenario correct = explore::repaired(std::any_cast<file::Scenario>(example.detail));
         const auto is_answered = [](const Recording& run) {
             return run.end.clients.back().state == sim::Client::State::Done;
         };
         return !is_answered(*example.run) && is_answered(record(correct.config, correct.inputs, *correct.until));
     });
-    add(registry, {"story.lags_behind"}, [](const Phrase&, const Example& example) {
+    add_about_example(registry, {"story.lags_behind"}, [](const Phrase&, const Example& example) {
         const sim::World& end = example.run->end;
         return std::ranges::any_of(end.servers, [&](const sim::Server& server) {
             return server.up && server.node.last_applied < end.committed.index;
         });
     });
-    add(registry, {"story.endless_elections"}, [](const Phrase&, const Example& example) {
+    add_about_example(registry, {"story.endless_elections"}, [](const Phrase&, const Example& example) {
         return example.acts(NodeEventKind::StartsElection,
                             [&](const Step& step) { return step.world.now > example.run->end.now - sim::kSecond; });
     });
 }
 
 // tests/explore checks the searches. These check that a verdict claims no more than its search.
-void add_verdicts(Registry& registry) {
+void add_search_verdicts(Registry& registry) {
     using enum explore::Explorer::Status;
     const auto add_verdict = [&](Keys keys, bool (*is_true)(const Phrase&, const explore::Explorer&)) {
         registry.statements(keys, [is_true](const Phrase& said, const Context& context) {
@@ -211,7 +211,7 @@ const Registration kStories([](Registry& registry) {
                      "story.in_figure_2"});
     add_steps(registry);
     add_endings(registry);
-    add_verdicts(registry);
+    add_search_verdicts(registry);
     registry.source("Explorer", check_explorer);
 });
 

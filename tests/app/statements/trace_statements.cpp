@@ -98,7 +98,7 @@ void check_trace_phrases(Moment& moment, const std::string& text, NodeId node, s
     }
 }
 
-void check_answer(Moment& moment, const history::Run& run, const sim::World& world, const why::Claim& claim) {
+void check_trace_answer(Moment& moment, const history::Run& run, const sim::World& world, const why::Claim& claim) {
     if (!why::is_applicable(claim, world) || why::is_true(claim, world)) return;
     const history::BranchTime position{0, world.now};
     const why::Answer answer = why::answer_to(run, position, claim);
@@ -124,11 +124,12 @@ void check_trace(Moment& moment) {
         check_trace_phrases(moment, sentence.title + ": " + sentence.detail, sentence.node,
                             {sentence.at - 1, sentence.at});
     }
-    check_answer(moment, run, world, why::HasLeader{});
+    check_trace_answer(moment, run, world, why::HasLeader{});
     for (NodeId node = 0; node < world.node_count(); ++node) {
         check_trace_phrases(moment, std::string(Moment::catalog().get(render::role_label_key(world, node))), node, {});
-        check_answer(moment, run, world, why::Leads{node});
-        check_answer(moment, run, world, why::VotesFor{node, static_cast<NodeId>((node + 1) % world.node_count())});
+        check_trace_answer(moment, run, world, why::Leads{node});
+        check_trace_answer(moment, run, world,
+                           why::VotesFor{node, static_cast<NodeId>((node + 1) % world.node_count())});
     }
 }
 

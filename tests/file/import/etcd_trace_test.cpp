@@ -11,12 +11,12 @@
 
 #include "raft/sim/cuts.h"
 #include "tests/file/import/trace_helpers.h"
+#include "tests/milliseconds.h"
 
 namespace file {
 namespace {
 
 using nlohmann::json;
-constexpr sim::Time kMs = sim::kMillisecond;
 
 std::string trace_text(const std::string& name = "etcd") {
     return text_of(tests::source_folder() / (name == "etcd" ? "assets" : "tests/file") / "traces" / (name + ".jsonl"));

@@ -7,7 +7,7 @@
 
 namespace {
 
-file::Scenario read(const std::string& keys) {
+file::Scenario read_with_keys(const std::string& keys) {
     const auto result = file::read_scenario("{ \"raftarium\": 1, \"nodes\": 3, " + keys + " }");
     if (const auto* problem = std::get_if<file::Problem>(&result)) {
         ADD_FAILURE() << problem->location << ": " << problem->message;
@@ -23,7 +23,7 @@ std::string error_of(const std::string& keys) {
 }
 
 TEST(DisksJson, gives_each_node_its_term_vote_and_log) {
-    const file::Scenario scenario = read(R"("disks": {
+    const file::Scenario scenario = read_with_keys(R"("disks": {
         "A": { "term": 3, "voted_for": "B", "log": ["1: SET 5", "2: ADD -2"] },
         "B": { "term": 3, "voted_for": "B", "log": ["1: SET 5", "2: ADD -2"] } })");
     ASSERT_EQ(scenario.config.disks.size(), 3U);
@@ -36,7 +36,8 @@ TEST(DisksJson, gives_each_node_its_term_vote_and_log) {
 }
 
 TEST(DisksJson, term_defaults_to_that_of_the_last_entry) {
-    const file::Scenario scenario = read(R"("disks": { "B": { "term": 4 }, "C": { "log": ["1: SET 5", "4: GET"] } })");
+    const file::Scenario scenario =
+        read_with_keys(R"("disks": { "B": { "term": 4 }, "C": { "log": ["1: SET 5", "4: GET"] } })");
     EXPECT_EQ(scenario.config.disks[2].current_term, 4U);
 }
 
@@ -48,17 +49,19 @@ TEST(DisksJson, votes_default_to_what_a_real_run_would_have_left) {
         return text;
     };
     const std::string disk = R"({ "log": ["1: SET 5"] })";
-    EXPECT_EQ(votes(read(R"("disks": { "A": )" + disk + R"(, "B": )" + disk + R"(, "C": )" + disk + " }")), "AAA");
+    EXPECT_EQ(votes(read_with_keys(R"("disks": { "A": )" + disk + R"(, "B": )" + disk + R"(, "C": )" + disk + " }")),
+              "AAA");
     // Only C can have been leader, and B's log was too far ahead for B to vote for it.
-    EXPECT_EQ(votes(read(R"("disks": { "A": { "term": 3 }, "B": { "term": 3, "log": ["1: SET 5", "2: SET 6"] },
+    EXPECT_EQ(
+        votes(read_with_keys(R"("disks": { "A": { "term": 3 }, "B": { "term": 3, "log": ["1: SET 5", "2: SET 6"] },
                             "C": { "log": ["1: SET 5", "3: SET 7"] } })")),
-              "C-C");
-    EXPECT_EQ(votes(read(R"("disks": { "B": { "term": 9 } })")), "-B-");
-    EXPECT_EQ(votes(read(R"("disks": { "A": { "term": 9, "voted_for": "C" }, "C": { "term": 9 } })")), "C-C");
+        "C-C");
+    EXPECT_EQ(votes(read_with_keys(R"("disks": { "B": { "term": 9 } })")), "-B-");
+    EXPECT_EQ(votes(read_with_keys(R"("disks": { "A": { "term": 9, "voted_for": "C" }, "C": { "term": 9 } })")), "C-C");
 }
 
 TEST(DisksJson, survive_a_round_trip) {
-    const file::Scenario scenario = read(
+    const file::Scenario scenario = read_with_keys(
         R"("disks": { "A": { "log": ["1: SET 5"] }, "B": { "term": 9, "voted_for": "B" }, "C": { "term": 2, "voted_for": null } },
            "rules_off": ["commit_only_current_term", "vote_once_per_term"])");
     EXPECT_EQ(std::get<file::Scenario>(file::read_scenario(file::write_scenario(scenario))), scenario);
@@ -150,7 +153,8 @@ TEST(DisksJson, rejects_disks_if_the_disabled_rule_is_unrelated) {
 }
 
 TEST(RulesOffJson, disables_the_named_rules) {
-    const raft::RuleSet disabled = read(R"("rules_off": ["commit_only_current_term"])").config.options.disabled_rules;
+    const raft::RuleSet disabled =
+        read_with_keys(R"("rules_off": ["commit_only_current_term"])").config.options.disabled_rules;
     EXPECT_TRUE(disabled.contains(raft::Rule::CommitOnlyCurrentTerm));
     EXPECT_FALSE(disabled.contains(raft::Rule::CommitOnlyOnMajority));
 }

@@ -3,13 +3,13 @@
 
 #include "raft/file/scenario/input_groups.h"
 #include "tests/file/scenario_helpers.h"
+#include "tests/milliseconds.h"
 
 namespace file {
 namespace {
 
 using sim::TimedInput;
 using Inputs = std::vector<TimedInput>;
-constexpr sim::Time kMs = sim::kMillisecond;
 
 constexpr const char* kTwoKills = R"("inputs": [{"at": 5, "do": "kill", "node": "A"},
                                                {"at": 5, "do": "kill", "node": "B"}]})";

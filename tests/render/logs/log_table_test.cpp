@@ -10,11 +10,13 @@
 #include "render/stage/cluster_logs.h"
 #include "render/stage/stage_scene.h"
 #include "tests/picture/scene_checks.h"
+#include "tests/render/scene_contents.h"
 #include "tests/render/worlds.h"
 
 namespace render {
 namespace {
 
+using render_tests::has_text;
 using render_tests::ms;
 
 // Returns the stage with the table in a panel of this size beside it.
@@ -24,13 +26,6 @@ Scene with_table(const sim::World& world, View view, float width = 440, float he
     if (height == 0) height = cluster_logs_height(world.node_count(), kRowPitch, view.font_size) + 20;
     view.log_panel = {900, 0, width, height};
     return stage_scene(world, view, {0, 0, 900, 700});
-}
-
-bool has_text(const Scene& scene, std::string_view expected) {
-    return std::ranges::any_of(scene.shapes, [&](const Shape& shape) {
-        const auto* text = std::get_if<Text>(&shape);
-        return text != nullptr && text->text == expected;
-    });
 }
 
 const HitArea* hit_area_of(const Scene& scene, const Target& target) {
@@ -77,7 +72,7 @@ void expect_cells(const Scene& scene, const sim::World& world, const View& view)
     }
 }
 
-sim::Input random_input(sim::Random& random, int nodes) {
+sim::Input random_log_input(sim::Random& random, int nodes) {
     const auto node = static_cast<raft::NodeId>(random.between(0, nodes - 1));
     switch (random.between(0, 9)) {
         case 0: return sim::Kill{node};
@@ -99,7 +94,7 @@ TEST(LogTable, matches_every_entry_and_is_readable) {
         const int nodes = static_cast<int>(random.between(1, 9));
         std::vector<sim::TimedInput> inputs;
         for (int i = 0; i < 40; ++i)
-            inputs.push_back({ms(random.between(0, 2500)), random_input(random, nodes)});
+            inputs.push_back({ms(random.between(0, 2500)), random_log_input(random, nodes)});
         sim::Config config = render_tests::config(nodes);
         config.seed = seed;
         history::Run run(config, inputs);

@@ -13,17 +13,17 @@
 namespace render {
 namespace {
 
+using render_tests::kArea;
 using render_tests::ms;
 
-constexpr Rect kArea{0, 0, 1130, 690};
 constexpr sim::Time kTime = ms(600); // C is leader, A and B are cut off, and all logs contain SET 5
 
-Scene draw(const View& view) {
+Scene draw_partitioned(const View& view) {
     history::Run run = render_tests::partitioned();
     return stage_scene(run.at(kTime), view, kArea);
 }
 
-bool has_text(const Scene& scene, std::string_view substring) {
+bool has_text_containing(const Scene& scene, std::string_view substring) {
     return std::ranges::any_of(scene.shapes, [substring](const Shape& shape) {
         const auto* text = std::get_if<Text>(&shape);
         return text != nullptr && text->text.find(substring) != std::string::npos;
@@ -36,9 +36,9 @@ bool has_hit_area(const Scene& scene) {
 }
 
 TEST(VisibleParts, everything_is_visible_by_default) {
-    const Scene scene = draw(render_tests::view());
-    EXPECT_TRUE(has_text(scene, "Leader"));
-    EXPECT_TRUE(has_text(scene, "term") || has_text(scene, "t1"));
+    const Scene scene = draw_partitioned(render_tests::view());
+    EXPECT_TRUE(has_text_containing(scene, "Leader"));
+    EXPECT_TRUE(has_text_containing(scene, "term") || has_text_containing(scene, "t1"));
     EXPECT_TRUE(
         std::ranges::any_of(scene.shapes, [](const Shape& shape) { return std::holds_alternative<Arc>(shape); }));
     EXPECT_TRUE(has_hit_area<EntryTarget>(scene));
@@ -57,23 +57,23 @@ TEST(VisibleParts, hidden_parts_are_not_drawn_and_have_no_hit_area) {
                     .clients = false,
                     .links = false,
                     .messages = false};
-    const Scene scene = draw(view);
-    EXPECT_FALSE(has_text(scene, "Leader"));
-    EXPECT_FALSE(has_text(scene, "term") || has_text(scene, "t1"));
-    EXPECT_FALSE(has_text(scene, " ms"));
+    const Scene scene = draw_partitioned(view);
+    EXPECT_FALSE(has_text_containing(scene, "Leader"));
+    EXPECT_FALSE(has_text_containing(scene, "term") || has_text_containing(scene, "t1"));
+    EXPECT_FALSE(has_text_containing(scene, " ms"));
     EXPECT_FALSE(has_hit_area<EntryTarget>(scene));
     EXPECT_FALSE(has_hit_area<LinkTarget>(scene));
     EXPECT_FALSE(has_hit_area<ClientTarget>(scene));
     EXPECT_FALSE(has_hit_area<MessageTarget>(scene));
     EXPECT_TRUE(has_hit_area<NodeTarget>(scene));
-    EXPECT_TRUE(has_text(scene, "5")) << "the value is still there";
+    EXPECT_TRUE(has_text_containing(scene, "5")) << "the value is still there";
 }
 
 TEST(Highlighting, halo_surrounds_its_target) {
     View view = render_tests::view();
     view.highlighted = {Target(NodeTarget{2}),     PartTarget{1, NodePart::Value}, PartTarget{0, NodePart::Log},
                         Target(EntryTarget{3, 1}), Target(LinkTarget{2, 3}),       Target(ClientTarget{1})};
-    const Scene scene = draw(view);
+    const Scene scene = draw_partitioned(view);
     ASSERT_EQ(scene.halos.size(), view.highlighted.size());
     const StageLayout layout = layout_nodes(5, kArea, view.font_size);
     const auto is_covered = [&](Point p) {
@@ -91,9 +91,9 @@ TEST(Highlighting, halo_surrounds_its_target) {
 
 TEST(Highlighting, halo_is_painted_under_its_target) {
     View view = render_tests::view();
-    const std::size_t count_without_halo = draw(view).shapes.size();
+    const std::size_t count_without_halo = draw_partitioned(view).shapes.size();
     view.highlighted = {Target(NodeTarget{2})};
-    const Scene scene = draw(view);
+    const Scene scene = draw_partitioned(view);
     ASSERT_GT(scene.shapes.size(), count_without_halo);
     const StageLayout layout = layout_nodes(5, kArea, 16);
     std::vector<float> radii; // in the order of painting
@@ -108,7 +108,7 @@ TEST(Highlighting, pointing_at_a_symbol_in_a_sentence_lights_what_it_names) {
     View view = render_tests::view();
     const auto lit_by = [&](std::string_view text) {
         view.hovered_mention = find_mentions(text, {5}).at(0);
-        return draw(view).halos;
+        return draw_partitioned(view).halos;
     };
     ASSERT_EQ(lit_by("D").size(), 1U);
     EXPECT_TRUE(lit_by("D")[0].contains(layout_nodes(5, kArea, view.font_size).nodes[3].center));
@@ -153,24 +153,24 @@ TEST(Highlighting, halos_stay_inside_the_stage_and_off_other_nodes) {
 TEST(Highlighting, empty_log_is_drawn_only_while_highlighted) {
     history::Run run = render_tests::with_leader_c();
     View view = render_tests::view();
-    EXPECT_FALSE(has_text(stage_scene(run.at(ms(200)), view, kArea), "empty log"));
+    EXPECT_FALSE(has_text_containing(stage_scene(run.at(ms(200)), view, kArea), "empty log"));
     view.highlighted = {PartTarget{1, NodePart::Log}};
     const Scene scene = stage_scene(run.at(ms(200)), view, kArea);
-    EXPECT_TRUE(has_text(scene, "empty log"));
+    EXPECT_TRUE(has_text_containing(scene, "empty log"));
     EXPECT_EQ(scene.halos.size(), 1U);
 }
 
 TEST(Highlighting, missing_target_has_no_halo) {
     View view = render_tests::view();
     view.highlighted = {Target(MessageTarget{999'999}), Target(EntryTarget{0, 99}), PartTarget{8, NodePart::Timer}};
-    EXPECT_TRUE(draw(view).halos.empty());
+    EXPECT_TRUE(draw_partitioned(view).halos.empty());
 }
 
 TEST(Highlighting, rest_is_dimmed_only_if_something_is_highlighted) {
     const View plain = render_tests::view();
     View dimming = plain;
     dimming.dim_rest = true;
-    EXPECT_EQ(draw(plain).shapes.size(), draw(dimming).shapes.size());
+    EXPECT_EQ(draw_partitioned(plain).shapes.size(), draw_partitioned(dimming).shapes.size());
     const auto border = [](const Scene& scene, raft::NodeId node) {
         const StageLayout layout = layout_nodes(5, kArea, 16);
         const auto found = std::ranges::find_if(scene.shapes, [&](const Shape& shape) {
@@ -180,12 +180,12 @@ TEST(Highlighting, rest_is_dimmed_only_if_something_is_highlighted) {
         });
         return found == scene.shapes.end() ? kNone : std::get<Circle>(*found).stroke.color;
     };
-    EXPECT_EQ(border(draw(dimming), 3), plain.theme->follower);
+    EXPECT_EQ(border(draw_partitioned(dimming), 3), plain.theme->follower);
     dimming.highlighted = {Target(NodeTarget{2})};
-    EXPECT_EQ(border(draw(dimming), 2), plain.theme->leader);
-    EXPECT_EQ(border(draw(dimming), 3), dimmed_theme(*plain.theme).follower);
+    EXPECT_EQ(border(draw_partitioned(dimming), 2), plain.theme->leader);
+    EXPECT_EQ(border(draw_partitioned(dimming), 3), dimmed_theme(*plain.theme).follower);
     dimming.highlighted = {Target(MessageTarget{999'999})};
-    EXPECT_EQ(border(draw(dimming), 3), plain.theme->follower) << "the highlighted message does not exist";
+    EXPECT_EQ(border(draw_partitioned(dimming), 3), plain.theme->follower) << "the highlighted message does not exist";
 }
 
 } // namespace

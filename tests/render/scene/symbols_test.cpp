@@ -12,9 +12,8 @@
 namespace render {
 namespace {
 
+using render_tests::kArea;
 using render_tests::ms;
-
-constexpr Rect kArea{0, 0, 1130, 690};
 
 TEST(EntryStyle, is_dashed_until_its_node_knows_of_the_commit_and_always_has_the_fill_of_its_term) {
     history::Run run = render_tests::with_leader_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}});

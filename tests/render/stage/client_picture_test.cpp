@@ -14,9 +14,8 @@
 namespace render {
 namespace {
 
+using render_tests::kArea;
 using render_tests::ms;
-
-constexpr Rect kArea{0, 0, 1130, 690};
 
 // Returns a world in which clients 1, 2, … have sent requests to these nodes.
 sim::World world_with_requests(const std::vector<raft::NodeId>& targets) {

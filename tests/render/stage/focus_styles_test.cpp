@@ -13,9 +13,8 @@
 namespace render {
 namespace {
 
+using render_tests::kArea;
 using render_tests::ms;
-
-constexpr Rect kArea{0, 0, 1130, 690};
 
 // A range of distances from the center of a circle, in pixels.
 struct Band {

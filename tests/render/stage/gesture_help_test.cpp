@@ -25,13 +25,13 @@ std::vector<Point> extent(const Shape& shape) {
 
 TEST(GestureHelp, pictures_stay_in_their_frames) {
     constexpr float kEm = 14;
-    constexpr Rect kArea{100, 50, 15 * kEm, 6.4F * kEm};
+    constexpr Rect kHelpArea{100, 50, 15 * kEm, 6.4F * kEm};
     for (const Theme* theme : {&light_theme(), &dark_theme()}) {
         for (const GestureHelp& gesture : gesture_helps()) {
-            const Scene scene = gesture_help_scene(gesture, *theme, kArea, kEm);
+            const Scene scene = gesture_help_scene(gesture, *theme, kHelpArea, kEm);
             for (const Shape& shape : scene.shapes) {
                 for (const Point point : extent(shape))
-                    EXPECT_TRUE(grown(kArea, 1).contains(point))
+                    EXPECT_TRUE(grown(kHelpArea, 1).contains(point))
                         << gesture.text_key << ": " << point.x << ", " << point.y;
             }
         }

@@ -13,14 +13,15 @@
 #include "render/scene/text_layout.h"
 #include "render/stage/stage_scene.h"
 #include "tests/picture/scene_checks.h"
+#include "tests/render/scene_contents.h"
 #include "tests/render/worlds.h"
 
 namespace render {
 namespace {
 
+using render_tests::has_text;
+using render_tests::kArea;
 using render_tests::ms;
-
-constexpr Rect kArea{0, 0, 1130, 690};
 
 // Returns the cylinders of disk icons, which are polygons filled with the surface colour.
 std::vector<Polygon> disk_cylinders(const Scene& scene) {
@@ -30,13 +31,6 @@ std::vector<Polygon> disk_cylinders(const Scene& scene) {
         if (polygon != nullptr && polygon->fill == light_theme().surface) found.push_back(*polygon);
     }
     return found;
-}
-
-bool has_text(const Scene& scene, const std::string& expected) {
-    return std::ranges::any_of(scene.shapes, [&](const Shape& shape) {
-        const auto* text = std::get_if<Text>(&shape);
-        return text != nullptr && text->text == expected;
-    });
 }
 
 TEST(DiskIcon, is_drawn_while_a_disk_writes) {

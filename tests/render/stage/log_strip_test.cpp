@@ -14,15 +14,18 @@
 #include "render/scene/text_layout.h"
 #include "render/stage/node_layout.h"
 #include "render/stage/stage_scene.h"
+#include "tests/render/scene_contents.h"
 #include "tests/render/worlds.h"
 
 namespace render {
 namespace {
 
+using render_tests::has_text;
+using render_tests::kArea;
 using render_tests::ms;
 using Terms = std::vector<raft::Term>;
 
-struct Size {
+struct StripSize {
     float width;
     float height;
     float font;
@@ -30,11 +33,9 @@ struct Size {
 
 // The stage sizes in a lesson without panels, in windows of 1024 × 640, 1280 × 720, 1600 × 1000 and 2560 × 1440; some
 // are without the lesson's card.
-constexpr Size kSizes[]{{1024, 440, 13},  {1024, 440, 16},  {1280, 540, 13}, {1280, 676, 13},
-                        {1280, 540, 16},  {1600, 800, 15},  {1600, 957, 15}, {1600, 1000, 16},
-                        {2560, 1230, 18}, {2560, 1390, 18}, {2560, 1440, 24}};
-
-constexpr Rect kArea{0, 0, 1130, 690};
+constexpr StripSize kStripSizes[]{{1024, 440, 13},  {1024, 440, 16},  {1280, 540, 13}, {1280, 676, 13},
+                                  {1280, 540, 16},  {1600, 800, 15},  {1600, 957, 15}, {1600, 1000, 16},
+                                  {2560, 1230, 18}, {2560, 1390, 18}, {2560, 1440, 24}};
 
 bool overlap_visibly(const Rect& a, const Rect& b) {
     constexpr float kTolerance = 0.01F; // the hit areas of neighbouring cells touch
@@ -44,7 +45,7 @@ bool overlap_visibly(const Rect& a, const Rect& b) {
 
 using Entries = std::map<std::pair<raft::NodeId, raft::Index>, Rect>;
 
-Entries entries_of(const Scene& scene) {
+Entries entry_boxes_of(const Scene& scene) {
     Entries found;
     for (const HitArea& area : scene.hits) {
         if (const auto* entry = std::get_if<EntryTarget>(&area.target))
@@ -55,7 +56,7 @@ Entries entries_of(const Scene& scene) {
 
 std::vector<raft::Index> visible_indexes(const Scene& scene, raft::NodeId node) {
     std::vector<raft::Index> found;
-    for (const auto& [entry, rect] : entries_of(scene)) {
+    for (const auto& [entry, rect] : entry_boxes_of(scene)) {
         if (entry.first == node) found.push_back(entry.second);
     }
     return found;
@@ -70,13 +71,6 @@ std::vector<raft::Index> index_range(raft::Index first, raft::Index last) {
 
 float em_of(const View& view, int nodes, Rect area) {
     return layout_nodes(nodes, area, view.font_size, view.visible).em;
-}
-
-bool has_text(const Scene& scene, std::string_view expected) {
-    return std::ranges::any_of(scene.shapes, [expected](const Shape& shape) {
-        const auto* text = std::get_if<Text>(&shape);
-        return text != nullptr && text->text == expected;
-    });
 }
 
 // Returns the index below an entry, or null.
@@ -101,15 +95,15 @@ Terms joined(Terms front, const Terms& back) {
     return front;
 }
 
-class FigureSevenTest : public testing::TestWithParam<Size> {};
+class FigureSevenTest : public testing::TestWithParam<StripSize> {};
 
 TEST_P(FigureSevenTest, every_entry_shows_term_and_index_and_has_a_hit_area) {
-    const Size size = GetParam();
+    const StripSize size = GetParam();
     history::Run run = render_tests::with_logs(render_tests::figure_7());
     View view = render_tests::view();
     view.font_size = size.font;
     const Scene scene = stage_scene(run.at(0), view, {0, 0, size.width, size.height});
-    const Entries entries = entries_of(scene);
+    const Entries entries = entry_boxes_of(scene);
     for (raft::NodeId node = 0; node < 7; ++node) {
         const Terms& log = render_tests::figure_7()[node];
         ASSERT_EQ(visible_indexes(scene, node), index_range(1, log.size()));
@@ -135,14 +129,14 @@ Rect with_outline(const StageLayout& layout, raft::NodeId node) {
 }
 
 TEST_P(FigureSevenTest, cells_are_readable_and_inside_their_labels) {
-    const Size size = GetParam();
+    const StripSize size = GetParam();
     const Rect area{0, 0, size.width, size.height};
     history::Run run = render_tests::with_logs(render_tests::figure_7());
     View view = render_tests::view();
     view.font_size = size.font;
     const Scene scene = stage_scene(run.at(0), view, area);
     const StageLayout layout = layout_nodes(7, area, size.font);
-    const Entries entries = entries_of(scene);
+    const Entries entries = entry_boxes_of(scene);
     std::vector<Rect> boxes;
     for (const auto& [entry, box] : entries) {
         EXPECT_GE(box.width, 0.9F * layout.em);
@@ -161,7 +155,7 @@ TEST_P(FigureSevenTest, cells_are_readable_and_inside_their_labels) {
     }
 }
 
-INSTANTIATE_TEST_SUITE_P(Sizes, FigureSevenTest, testing::ValuesIn(kSizes), [](const auto& size) {
+INSTANTIATE_TEST_SUITE_P(Sizes, FigureSevenTest, testing::ValuesIn(kStripSizes), [](const auto& size) {
     return std::to_string(static_cast<int>(size.param.width)) + "x" +
            std::to_string(static_cast<int>(size.param.height)) + "_font_" +
            std::to_string(static_cast<int>(size.param.font));
@@ -179,7 +173,7 @@ TEST(LogForm, old_entries_shrink_before_any_is_hidden) {
 
 TEST(LogForm, short_logs_show_all_commands) {
     history::Run run = render_tests::with_logs(std::vector<Terms>(5, {1, 3}));
-    for (const Size size : kSizes) {
+    for (const StripSize size : kStripSizes) {
         View view = render_tests::view();
         view.font_size = size.font;
         const Scene scene = stage_scene(run.at(0), view, {0, 0, size.width, size.height});
@@ -192,7 +186,7 @@ TEST(LogForm, highlighted_log_shows_where_the_logs_conflict) {
     history::Run run = render_tests::with_logs({joined(repeated(4, 1), {2, 2}), newer, newer, newer, newer});
     View view = render_tests::view();
     view.highlighted = {PartTarget{0, NodePart::Log}};
-    const Entries entries = entries_of(stage_scene(run.at(0), view, kArea));
+    const Entries entries = entry_boxes_of(stage_scene(run.at(0), view, kArea));
     for (raft::NodeId node = 0; node < 5; ++node)
         EXPECT_TRUE(entries.contains({node, 5}));
 }
@@ -203,15 +197,15 @@ TEST(LogForm, hovering_moves_no_entry) {
         if (!logs_match) logs[3] = joined(repeated(5, 1), {2, 2});
         history::Run run = render_tests::with_logs(logs);
         View view = render_tests::view();
-        const Entries unhovered = entries_of(stage_scene(run.at(0), view, kArea));
+        const Entries unhovered = entry_boxes_of(stage_scene(run.at(0), view, kArea));
         for (const raft::Index index : {1, 20, 35, 40}) {
             view.hovered = EntryTarget{2, index};
-            EXPECT_EQ(entries_of(stage_scene(run.at(0), view, kArea)), unhovered) << index;
+            EXPECT_EQ(entry_boxes_of(stage_scene(run.at(0), view, kArea)), unhovered) << index;
         }
     }
 }
 
-class LongLogTest : public testing::TestWithParam<std::tuple<raft::Index, Size>> {};
+class LongLogTest : public testing::TestWithParam<std::tuple<raft::Index, StripSize>> {};
 
 TEST_P(LongLogTest, highlighted_or_selected_entry_is_visible_and_hidden_ones_are_counted) {
     const auto [index, size] = GetParam();
@@ -237,9 +231,9 @@ TEST_P(LongLogTest, highlighted_or_selected_entry_is_visible_and_hidden_ones_are
         const std::string after = "+" + std::to_string(40 - window.back()) + "…";
         EXPECT_EQ(has_text(scene, before), window.front() > 1);
         EXPECT_EQ(has_text(scene, after), window.back() < 40);
-        EXPECT_TRUE(entries_of(scene).contains({1, index})) << "other logs show the same index, for comparison";
+        EXPECT_TRUE(entry_boxes_of(scene).contains({1, index})) << "other logs show the same index, for comparison";
 
-        const Rect box = entries_of(scene).at({2, index});
+        const Rect box = entry_boxes_of(scene).at({2, index});
         const Text* below = index_below(scene, box, index);
         ASSERT_NE(below, nullptr);
         if (!selected) {
@@ -251,7 +245,7 @@ TEST_P(LongLogTest, highlighted_or_selected_entry_is_visible_and_hidden_ones_are
         // The counts and the entries are inside the label and do not overlap.
         const StageLayout layout = layout_nodes(7, area, size.font);
         std::vector<Rect> parts;
-        for (const auto& [entry, rect] : entries_of(scene)) {
+        for (const auto& [entry, rect] : entry_boxes_of(scene)) {
             if (entry.first == 2) parts.push_back(rect);
         }
         for (const Shape& shape : scene.shapes) {
@@ -270,9 +264,9 @@ TEST_P(LongLogTest, highlighted_or_selected_entry_is_visible_and_hidden_ones_are
 }
 
 INSTANTIATE_TEST_SUITE_P(Entries, LongLogTest,
-                         testing::Combine(testing::Values(1, 2, 3, 17, 30, 33, 39, 40), testing::ValuesIn(kSizes)),
+                         testing::Combine(testing::Values(1, 2, 3, 17, 30, 33, 39, 40), testing::ValuesIn(kStripSizes)),
                          [](const auto& entry) {
-                             const Size size = std::get<1>(entry.param);
+                             const StripSize size = std::get<1>(entry.param);
                              return std::to_string(std::get<0>(entry.param)) + "_at_" +
                                     std::to_string(static_cast<int>(size.width)) + "x" +
                                     std::to_string(static_cast<int>(size.height)) + "_font_" +
@@ -309,7 +303,7 @@ TEST(LongLog, long_indexes_and_terms_fit) {
         const std::vector<raft::Index> window = visible_indexes(scene, 0);
         ASSERT_GE(window.size(), log.term < 100 ? 5U : 4U);
 
-        const Entries entries = entries_of(scene);
+        const Entries entries = entry_boxes_of(scene);
         std::vector<Rect> numbers;
         for (const raft::Index index : window) {
             const Rect box = entries.at({0, index});
@@ -341,7 +335,7 @@ TEST(NarrowEntry, is_dashed_until_committed) {
     view.highlighted = {PartTarget{2, NodePart::Log}};
     const auto dashed_count = [&](sim::Time at) {
         const Scene scene = stage_scene(run.at(at), view, kArea);
-        const Entries entries = entries_of(scene);
+        const Entries entries = entry_boxes_of(scene);
         return std::ranges::count_if(scene.shapes, [&](const Shape& shape) {
             const auto* box = std::get_if<Box>(&shape);
             return box != nullptr && box->stroke.dash > 0 && std::ranges::any_of(entries, [&](const auto& entry) {

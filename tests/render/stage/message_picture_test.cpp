@@ -15,9 +15,8 @@
 namespace render {
 namespace {
 
+using render_tests::kArea;
 using render_tests::ms;
-
-constexpr Rect kArea{0, 0, 1130, 690};
 
 sim::World two_nodes() {
     return sim::make_world(render_tests::config(2));

@@ -8,14 +8,17 @@
 
 #include "render/stage/stage_scene.h"
 #include "tests/picture/scene_checks.h"
+#include "tests/render/scene_contents.h"
 #include "tests/render/worlds.h"
 
 namespace render {
 namespace {
 
+using render_tests::entries_of;
+using render_tests::has_text;
 using render_tests::ms;
 
-constexpr Rect kPhone{0, 0, 393, 292}; // above the card of a lesson
+constexpr Rect kPhoneWithCard{0, 0, 393, 292}; // above the card of a lesson
 constexpr Rect kLandscapePhone{0, 0, 531, 279};
 constexpr float kFontSize = 12.6F;
 
@@ -25,27 +28,11 @@ View phone_view() {
     return view;
 }
 
-std::set<raft::Index> entries_of(const Scene& scene, raft::NodeId node) {
-    std::set<raft::Index> visible;
-    for (const HitArea& hit : scene.hits) {
-        const auto* entry = std::get_if<EntryTarget>(&hit.target);
-        if (entry != nullptr && entry->node == node) visible.insert(entry->index);
-    }
-    return visible;
-}
-
-bool has_text(const Scene& scene, std::string_view expected) {
-    return std::ranges::any_of(scene.shapes, [&](const Shape& shape) {
-        const auto* text = std::get_if<Text>(&shape);
-        return text != nullptr && text->text == expected;
-    });
-}
-
 TEST(PhoneLogs, show_where_a_highlighted_log_differs) {
     history::Run run = render_tests::with_logs(render_tests::figure_7());
     View view = phone_view();
     view.highlighted = {PartTarget{5, NodePart::Log}};
-    for (const Rect& area : {kPhone, kLandscapePhone}) {
+    for (const Rect& area : {kPhoneWithCard, kLandscapePhone}) {
         const std::set<raft::Index> visible = entries_of(stage_scene(run.at(0), view, area), 5);
         EXPECT_TRUE(visible.contains(6) && visible.contains(7)) << area.width << " wide";
     }
@@ -53,7 +40,7 @@ TEST(PhoneLogs, show_where_a_highlighted_log_differs) {
 
 TEST(PhoneLogs, count_the_entries_of_a_log_that_ends_before_the_visible_columns) {
     history::Run run = render_tests::with_logs({std::vector<raft::Term>(60, 1), {1, 1, 1, 1}, {}, {}, {}});
-    const Scene scene = stage_scene(run.at(0), phone_view(), kPhone);
+    const Scene scene = stage_scene(run.at(0), phone_view(), kPhoneWithCard);
     ASSERT_TRUE(entries_of(scene, 1).empty());
     EXPECT_TRUE(has_text(scene, "…+4"));
 }

@@ -8,15 +8,16 @@
 
 #include "render/stage/stage_scene.h"
 #include "tests/picture/scene_checks.h"
+#include "tests/render/scene_contents.h"
 #include "tests/render/worlds.h"
 
 namespace render {
 namespace {
 
+using render_tests::has_text;
+using render_tests::kArea;
+using render_tests::kC;
 using render_tests::ms;
-
-constexpr Rect kArea{0, 0, 1130, 690};
-constexpr raft::NodeId kC = 2;
 
 template <class Kind>
 std::vector<Kind> shapes_of(const Scene& scene) {
@@ -25,10 +26,6 @@ std::vector<Kind> shapes_of(const Scene& scene) {
         if (const auto* match = std::get_if<Kind>(&shape)) found.push_back(*match);
     }
     return found;
-}
-
-bool has_text(const Scene& scene, const std::string& expected) {
-    return std::ranges::any_of(shapes_of<Text>(scene), [&](const Text& text) { return text.text == expected; });
 }
 
 Rect box_of_entry(const Scene& scene, raft::NodeId node, raft::Index index) {

@@ -6,31 +6,18 @@
 #include <string_view>
 
 #include "render/stage/stage_scene.h"
+#include "tests/render/scene_contents.h"
 #include "tests/render/worlds.h"
 
 namespace render {
 namespace {
 
+using render_tests::entries_of;
+using render_tests::has_text;
+using render_tests::kC;
 using render_tests::ms;
 
 constexpr raft::NodeId kA = 0;
-constexpr raft::NodeId kC = 2;
-
-std::set<raft::Index> entries_of(const Scene& scene, raft::NodeId node) {
-    std::set<raft::Index> found;
-    for (const HitArea& area : scene.hits) {
-        const auto* entry = std::get_if<EntryTarget>(&area.target);
-        if (entry != nullptr && entry->node == node) found.insert(entry->index);
-    }
-    return found;
-}
-
-bool has_text(const Scene& scene, std::string_view expected) {
-    return std::ranges::any_of(scene.shapes, [expected](const Shape& shape) {
-        const auto* text = std::get_if<Text>(&shape);
-        return text != nullptr && text->text == expected;
-    });
-}
 
 TEST(SnapshotPicture, replaces_the_entries_that_it_covers) {
     const auto request = [](sim::Time at, raft::Command command) {

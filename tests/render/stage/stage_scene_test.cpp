@@ -9,21 +9,15 @@
 #include "render/scene/scene.h"
 #include "render/scene/view.h"
 #include "render/stage/node_layout.h"
+#include "tests/render/scene_contents.h"
 #include "tests/render/worlds.h"
 
 namespace render {
 namespace {
 
+using render_tests::has_text;
+using render_tests::kArea;
 using render_tests::ms;
-
-constexpr Rect kArea{0, 0, 1130, 690};
-
-bool has_text(const Scene& scene, std::string_view text) {
-    return std::any_of(scene.shapes.begin(), scene.shapes.end(), [text](const Shape& shape) {
-        const auto* found = std::get_if<Text>(&shape);
-        return found != nullptr && found->text == text;
-    });
-}
 
 // The circle around a node, i.e. the one with the radius of its body that has an outline.
 const Circle* border_of(const Scene& scene, raft::NodeId node, int nodes = 5) {
@@ -45,29 +39,29 @@ std::size_t count_stars(const Scene& scene) {
     }));
 }
 
-Scene draw(history::Run& run, sim::Time at, const View& view = render_tests::view()) {
+Scene stage_at(history::Run& run, sim::Time at, const View& view = render_tests::view()) {
     return stage_scene(run.at(at), view, kArea);
 }
 
 TEST(Stage, same_time_gives_same_scene) {
     history::Run run = render_tests::partitioned();
-    const Scene first_scene = draw(run, ms(512));
-    draw(run, ms(900));
-    EXPECT_TRUE(draw(run, ms(512)) == first_scene);
+    const Scene first_scene = stage_at(run, ms(512));
+    stage_at(run, ms(900));
+    EXPECT_TRUE(stage_at(run, ms(512)) == first_scene);
 }
 
 TEST(Stage, roles_differ_in_colour_and_shape) {
     history::Run run = render_tests::with_leader_c();
     const Theme& theme = light_theme();
 
-    const Scene election = draw(run, ms(102));
+    const Scene election = stage_at(run, ms(102));
     const Circle* candidate = border_of(election, 2);
     ASSERT_NE(candidate, nullptr);
     EXPECT_EQ(candidate->stroke.color, theme.candidate);
     EXPECT_GT(candidate->stroke.dash, 0);
     EXPECT_EQ(count_stars(election), 0U);
 
-    const Scene with_leader = draw(run, ms(200));
+    const Scene with_leader = stage_at(run, ms(200));
     const Circle* leader = border_of(with_leader, 2);
     const Circle* follower = border_of(with_leader, 0);
     ASSERT_NE(leader, nullptr);
@@ -83,7 +77,7 @@ TEST(Stage, roles_differ_in_colour_and_shape) {
 TEST(Stage, stopped_node_is_grey_and_hatched_and_shows_its_disk) {
     history::Run run =
         render_tests::with_leader_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}, {ms(400), sim::Kill{2}}});
-    const Scene scene = draw(run, ms(410));
+    const Scene scene = stage_at(run, ms(410));
     const Circle* border = border_of(scene, 2);
     ASSERT_NE(border, nullptr);
     EXPECT_EQ(border->stroke.color, light_theme().stopped);
@@ -101,8 +95,8 @@ TEST(Stage, stopped_node_is_grey_and_hatched_and_shows_its_disk) {
 
 TEST(Stage, paused_node_is_labeled) {
     history::Run run = render_tests::with_leader_c({{ms(200), sim::Pause{0}}});
-    EXPECT_TRUE(has_text(draw(run, ms(201)), "paused"));
-    EXPECT_FALSE(has_text(draw(run, ms(199)), "paused"));
+    EXPECT_TRUE(has_text(stage_at(run, ms(201)), "paused"));
+    EXPECT_FALSE(has_text(stage_at(run, ms(199)), "paused"));
 }
 
 TEST(Stage, new_role_appears_at_the_instant_of_the_change) {
@@ -110,17 +104,17 @@ TEST(Stage, new_role_appears_at_the_instant_of_the_change) {
     sim::Time change = ms(101);
     while (run.at(change).servers[2].node.role != raft::Role::Leader)
         ++change;
-    EXPECT_EQ(border_of(draw(run, change), 2)->stroke.color, light_theme().leader);
-    EXPECT_EQ(border_of(draw(run, change - 1), 2)->stroke.color, light_theme().candidate);
+    EXPECT_EQ(border_of(stage_at(run, change), 2)->stroke.color, light_theme().leader);
+    EXPECT_EQ(border_of(stage_at(run, change - 1), 2)->stroke.color, light_theme().candidate);
 }
 
 TEST(Stage, role_change_pulses_unless_motion_is_reduced) {
     history::Run run = render_tests::with_leader_c();
     View view = render_tests::view();
     view.speed = 0.05;
-    const std::size_t count_with_motion = draw(run, ms(101), view).shapes.size();
+    const std::size_t count_with_motion = stage_at(run, ms(101), view).shapes.size();
     view.reduced_motion = true;
-    EXPECT_EQ(draw(run, ms(101), view).shapes.size() + 24, count_with_motion);
+    EXPECT_EQ(stage_at(run, ms(101), view).shapes.size() + 24, count_with_motion);
 }
 
 TEST(Motion, effect_lasts_the_same_real_time_at_every_speed) {
@@ -185,28 +179,28 @@ TEST(Stage, nodes_links_messages_clients_and_entries_have_hit_areas) {
 TEST(Stage, selection_is_visible) {
     history::Run run = render_tests::with_leader_c();
     View view = render_tests::view();
-    const std::size_t count_without_selection = draw(run, ms(200), view).shapes.size();
+    const std::size_t count_without_selection = stage_at(run, ms(200), view).shapes.size();
     view.selected = NodeTarget{1};
-    EXPECT_GT(draw(run, ms(200), view).shapes.size(), count_without_selection);
+    EXPECT_GT(stage_at(run, ms(200), view).shapes.size(), count_without_selection);
 }
 
 TEST(Stage, partition_is_labeled_once_it_begins) {
     history::Run run = render_tests::partitioned();
-    EXPECT_TRUE(has_text(draw(run, ms(310)), "Partition"));
-    EXPECT_FALSE(has_text(draw(run, ms(299)), "Partition"));
+    EXPECT_TRUE(has_text(stage_at(run, ms(310)), "Partition"));
+    EXPECT_FALSE(has_text(stage_at(run, ms(299)), "Partition"));
 }
 
 TEST(Stage, link_open_in_one_direction_is_not_a_partition) {
     history::Run run =
         render_tests::with_leader_c({{ms(200), sim::Isolate{0}}, {ms(201), sim::RestoreLink{0, 3, false}}});
-    EXPECT_TRUE(has_text(draw(run, ms(200)), "Partition"));
-    EXPECT_FALSE(has_text(draw(run, ms(202)), "Partition"));
+    EXPECT_TRUE(has_text(stage_at(run, ms(200)), "Partition"));
+    EXPECT_FALSE(has_text(stage_at(run, ms(202)), "Partition"));
 }
 
 TEST(Stage, uncommitted_entries_are_dashed) {
     history::Run run = render_tests::with_leader_c({{ms(150), sim::Request{1, 2, {raft::Op::Set, 5}}}});
     const auto dashed_entries = [&](sim::Time at) {
-        const Scene scene = draw(run, at);
+        const Scene scene = stage_at(run, at);
         return std::count_if(scene.shapes.begin(), scene.shapes.end(), [](const Shape& shape) {
             const auto* box = std::get_if<Box>(&shape);
             return box != nullptr && box->stroke.dash > 0;
@@ -225,7 +219,7 @@ TEST(Stage, long_log_shows_its_newest_entries_and_how_many_came_before) {
         inputs.push_back({ms(150 + i), sim::Request{static_cast<raft::ClientId>(i + 1), 2, {raft::Op::Set, i}}});
     }
     history::Run run = render_tests::with_leader_c(inputs);
-    const Scene scene = draw(run, ms(600));
+    const Scene scene = stage_at(run, ms(600));
     raft::Index first = 99;
     raft::Index last = 0;
     for (const HitArea& area : scene.hits) {
@@ -245,7 +239,7 @@ TEST(Stage, many_clients_are_counted) {
         inputs.push_back({ms(150), sim::Request{static_cast<raft::ClientId>(i + 1), 2, {raft::Op::Get, 0}}});
     }
     history::Run run = render_tests::with_leader_c(inputs);
-    const Scene scene = draw(run, ms(160));
+    const Scene scene = stage_at(run, ms(160));
     const auto visible_clients = std::count_if(scene.hits.begin(), scene.hits.end(), [](const HitArea& area) {
         return std::holds_alternative<ClientTarget>(area.target);
     });

@@ -14,7 +14,7 @@ namespace {
 
 using render_tests::ms;
 
-constexpr Rect kArea{0, 0, 1200, 260};
+constexpr Rect kOccurrencesArea{0, 0, 1200, 260};
 
 std::vector<Box> marks(const Scene& scene, const Theme& theme) {
     std::vector<Box> found;
@@ -30,11 +30,12 @@ TEST(Occurrences, are_drawn_at_their_times_and_filled_if_the_condition_held) {
     const Timeline timeline = render_tests::timeline_of(run, 0, ms(1000));
     const View view = render_tests::view();
     const std::vector<Occurrence> occurrences{{ms(200), ms(200), 1, true}, {ms(600), ms(600), 3, false}};
-    const Scene scene = timeline_scene(timeline, view, kArea, 0, ms(1000), ms(900), {.occurrences = occurrences});
+    const Scene scene =
+        timeline_scene(timeline, view, kOccurrencesArea, 0, ms(1000), ms(900), {.occurrences = occurrences});
     picture_tests::expect_readable(scene, *view.theme);
     const std::vector<Box> found = marks(scene, *view.theme);
     ASSERT_EQ(found.size(), 2U);
-    const Rect lanes = lanes_area(kArea, view.font_size);
+    const Rect lanes = lanes_area(kOccurrencesArea, view.font_size);
     EXPECT_NEAR(found[0].rect.center().x, lanes.x + 0.2F * lanes.width, 1);
     EXPECT_NEAR(found[1].rect.center().x, lanes.x + 0.6F * lanes.width, 1);
     EXPECT_LT(found[0].rect.y, found[1].rect.y);
@@ -49,7 +50,8 @@ TEST(Occurrences, are_merged_if_they_would_touch) {
     std::vector<Occurrence> occurrences;
     for (int i = 0; i < 5000; ++i)
         occurrences.push_back({i * 100, i * 100, 2, true});
-    const Scene scene = timeline_scene(timeline, view, kArea, 0, ms(1000), ms(900), {.occurrences = occurrences});
+    const Scene scene =
+        timeline_scene(timeline, view, kOccurrencesArea, 0, ms(1000), ms(900), {.occurrences = occurrences});
     EXPECT_EQ(marks(scene, *view.theme).size(), 1U);
 }
 
@@ -58,7 +60,7 @@ TEST(Alarm, label_has_priority_over_all_other_marks) {
     const Timeline timeline = render_tests::timeline_of(run, 0, ms(1000));
     const View view = render_tests::view();
     const std::vector<Alarm> alarms{{ms(310), "✗ Log Matching"}};
-    const Scene scene = timeline_scene(timeline, view, kArea, 0, ms(1000), ms(900), {.alarms = alarms});
+    const Scene scene = timeline_scene(timeline, view, kOccurrencesArea, 0, ms(1000), ms(900), {.alarms = alarms});
     picture_tests::expect_readable(scene, *view.theme);
     const bool labeled = std::ranges::any_of(scene.shapes, [&](const Shape& shape) {
         const auto* text = std::get_if<Text>(&shape);

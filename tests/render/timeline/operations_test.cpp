@@ -14,7 +14,7 @@ namespace {
 
 using render_tests::ms;
 
-constexpr Rect kArea{0, 0, 1600, 260};
+constexpr Rect kOperationsArea{0, 0, 1600, 260};
 
 struct RequestSpan {
     raft::ClientId client = 0;
@@ -60,8 +60,8 @@ TEST(OperationsPicture, each_request_is_covered_from_sending_to_reply) {
     run.at(end);
     for (const sim::Time to : {ms(1000), ms(6000), end}) {
         const Timeline timeline = render_tests::timeline_of(run, 0, to);
-        const Scene scene = timeline_scene(timeline, render_tests::view(), kArea, 0, to, to);
-        const Rect lanes = lanes_area(kArea, render_tests::view().font_size);
+        const Scene scene = timeline_scene(timeline, render_tests::view(), kOperationsArea, 0, to, to);
+        const Rect lanes = lanes_area(kOperationsArea, render_tests::view().font_size);
         const auto x_of = [&](sim::Time at) {
             return lanes.x + lanes.width * static_cast<float>(std::min(at, to)) / static_cast<float>(to);
         };
@@ -89,7 +89,7 @@ TEST(OperationsPicture, shows_a_result_only_after_the_reply) {
     run.at(ms(600));
     const Timeline timeline = render_tests::timeline_of(run, ms(190), ms(390));
     const auto count_at = [&](sim::Time now, const char* label) {
-        const Scene scene = timeline_scene(timeline, render_tests::view(), kArea, ms(190), ms(390), now);
+        const Scene scene = timeline_scene(timeline, render_tests::view(), kOperationsArea, ms(190), ms(390), now);
         return std::ranges::count(texts_of(scene), label);
     };
     EXPECT_EQ(count_at(ms(380), "SET 5 → 5"), 1);
@@ -124,8 +124,8 @@ TEST(OperationsPicture, hundreds_of_clients_become_a_graph_of_waiting_clients) {
     run.at(ms(400));
     const Timeline timeline = render_tests::timeline_of(run, 0, ms(400));
     const View view = render_tests::view();
-    const Scene scene = timeline_scene(timeline, view, kArea, 0, ms(400), ms(400));
-    const Rect lanes = lanes_area(kArea, view.font_size);
+    const Scene scene = timeline_scene(timeline, view, kOperationsArea, 0, ms(400), ms(400));
+    const Rect lanes = lanes_area(kOperationsArea, view.font_size);
     float max_height = 0;
     for (const Shape& shape : scene.shapes) {
         const auto* box = std::get_if<Box>(&shape);

@@ -16,16 +16,18 @@
 #include "render/timeline/lanes.h"
 #include "render/timeline/marks.h"
 #include "tests/render/catalogs.h"
+#include "tests/render/scene_contents.h"
 #include "tests/render/worlds.h"
 
 namespace render {
 namespace {
 
+using render_tests::has_text;
 using render_tests::ms;
 
-constexpr Rect kArea{0, 0, 1600, 255};
+constexpr Rect kTimelineArea{0, 0, 1600, 255};
 
-Scene draw(history::Run& run, sim::Time from, sim::Time to, sim::Time now, Rect area = kArea) {
+Scene timeline_between(history::Run& run, sim::Time from, sim::Time to, sim::Time now, Rect area = kTimelineArea) {
     run.at(now);
     return timeline_scene(timeline_of(run.history(0), from, to), render_tests::view(), area, from, to, now);
 }
@@ -37,13 +39,6 @@ std::size_t count(const Scene& scene) {
     }));
 }
 
-bool has_text(const Scene& scene, std::string_view text) {
-    return std::any_of(scene.shapes.begin(), scene.shapes.end(), [text](const Shape& shape) {
-        const auto* found = std::get_if<Text>(&shape);
-        return found != nullptr && found->text == text;
-    });
-}
-
 // Labels use both sides of their marks and both rows before one is omitted, and no line touches a label.
 TEST(TimelineScene, marks_close_together_all_get_labels) {
     for (sim::Time spacing = ms(1); spacing < ms(60); spacing += ms(3)) {
@@ -51,7 +46,7 @@ TEST(TimelineScene, marks_close_together_all_get_labels) {
             render_tests::with_leader_c({{ms(600), sim::Loss{30, {}, {}}},
                                          {ms(600) + spacing, sim::Request{1, 2, {raft::Op::Set, 5}}},
                                          {ms(600) + 2 * spacing, sim::Request{2, 2, {raft::Op::Set, 3}}}});
-        const Scene scene = draw(run, 0, ms(2000), ms(2000));
+        const Scene scene = timeline_between(run, 0, ms(2000), ms(2000));
         std::vector<Rect> label_rects;
         for (const char* name : {"loss 30%", "SET 5", "SET 3"}) {
             const auto found = std::ranges::find_if(scene.shapes, [&](const Shape& shape) {
@@ -88,7 +83,7 @@ TEST(TimelineScene, label_touches_the_line_of_its_mark) {
         const std::pair<const char*, sim::Time> marks[]{
             {"SET 5", ms(900)}, {"loss 30%", ms(900) + spacing}, {"SET 3", ms(900) + 2 * spacing}};
         int label_count = 0;
-        for (const Shape& shape : draw(run, 0, ms(2000), ms(2000), area).shapes) {
+        for (const Shape& shape : timeline_between(run, 0, ms(2000), ms(2000), area).shapes) {
             const auto* text = std::get_if<Text>(&shape);
             if (text == nullptr || text->at.y > area.height / 2) continue;
             for (const auto& [name, at] : marks) {
@@ -108,7 +103,7 @@ TEST(TimelineScene, timers_that_expire_together_begin_one_term) {
     sim::Config config = render_tests::config(5);
     config.timing.election = {ms(150), ms(150)};
     history::Run run(config);
-    const Scene scene = draw(run, 0, ms(290), ms(290));
+    const Scene scene = timeline_between(run, 0, ms(290), ms(290));
     EXPECT_EQ(std::ranges::count_if(scene.shapes,
                                     [](const Shape& shape) {
                                         const auto* text = std::get_if<Text>(&shape);
@@ -121,27 +116,27 @@ TEST(TimelineScene, timers_that_expire_together_begin_one_term) {
 TEST(TimelineScene, input_at_the_right_edge_is_labeled) {
     for (sim::Time at = ms(900); at < ms(1000); at += ms(7)) {
         history::Run run = render_tests::with_leader_c({{at, sim::Partition{{0, 0, 1, 1, 1}}}});
-        EXPECT_TRUE(has_text(draw(run, 0, ms(1000), ms(1000)), "partition A B | C D E")) << at;
+        EXPECT_TRUE(has_text(timeline_between(run, 0, ms(1000), ms(1000)), "partition A B | C D E")) << at;
     }
 }
 
 TEST(TimelineScene, time_at_inverts_the_time_axis) {
-    const Rect lanes = lanes_area(kArea, 16);
+    const Rect lanes = lanes_area(kTimelineArea, 16);
     const sim::Time from = ms(200);
     const sim::Time to = ms(1200);
-    EXPECT_EQ(time_at(lanes.x, kArea, 16, from, to), from);
-    EXPECT_EQ(time_at(lanes.right(), kArea, 16, from, to), to);
+    EXPECT_EQ(time_at(lanes.x, kTimelineArea, 16, from, to), from);
+    EXPECT_EQ(time_at(lanes.right(), kTimelineArea, 16, from, to), to);
     for (sim::Time at = from; at <= to; at += ms(50)) {
         const float x = lanes.x + static_cast<float>(at - from) / static_cast<float>(to - from) * lanes.width;
-        EXPECT_NEAR(static_cast<double>(time_at(x, kArea, 16, from, to)), static_cast<double>(at), 200);
+        EXPECT_NEAR(static_cast<double>(time_at(x, kTimelineArea, 16, from, to)), static_cast<double>(at), 200);
     }
 }
 
 // C stops just after the visible range begins, so its previous role is too brief to be seen.
 TEST(TimelineScene, band_ignores_a_role_that_ends_at_the_start_of_the_range) {
     history::Run run = render_tests::with_leader_c({{ms(1000), sim::Kill{2}}});
-    const Scene scene = draw(run, ms(1000) - 1, ms(2000), ms(2000));
-    const Rect lanes = lanes_area(kArea, 16);
+    const Scene scene = timeline_between(run, ms(1000) - 1, ms(2000), ms(2000));
+    const Rect lanes = lanes_area(kTimelineArea, 16);
     const auto is_band_of_leader = [&](const Shape& shape) {
         const auto* box = std::get_if<Box>(&shape);
         return box != nullptr && box->fill == light_theme().leader && box->rect.x < lanes.x + 2;
@@ -150,8 +145,8 @@ TEST(TimelineScene, band_ignores_a_role_that_ends_at_the_start_of_the_range) {
 }
 
 TEST(TimelineScene, time_at_is_clamped_to_the_visible_range) {
-    EXPECT_EQ(time_at(-50, kArea, 16, ms(200), ms(900)), ms(200));
-    EXPECT_EQ(time_at(5000, kArea, 16, ms(200), ms(900)), ms(900));
+    EXPECT_EQ(time_at(-50, kTimelineArea, 16, ms(200), ms(900)), ms(200));
+    EXPECT_EQ(time_at(5000, kTimelineArea, 16, ms(200), ms(900)), ms(900));
 }
 
 TEST(TimelineScene, ticks_are_round_and_not_too_many) {
@@ -163,7 +158,7 @@ TEST(TimelineScene, ticks_are_round_and_not_too_many) {
 
 TEST(TimelineScene, marks_have_labels) {
     history::Run run = render_tests::partitioned();
-    const Scene scene = draw(run, 0, ms(700), ms(600));
+    const Scene scene = timeline_between(run, 0, ms(700), ms(600));
     EXPECT_TRUE(has_text(scene, "partition A B | C D E"));
     EXPECT_TRUE(has_text(scene, "term 1"));
     EXPECT_TRUE(has_text(scene, "SET 5"));
@@ -172,7 +167,7 @@ TEST(TimelineScene, marks_have_labels) {
 TEST(TimelineScene, simultaneous_inputs_share_a_label_with_a_count) {
     history::Run run = render_tests::with_leader_c(
         {{ms(600), sim::Kill{2}}, {ms(600), sim::Kill{0}, true}, {ms(600), sim::Heal{}}, {ms(600), sim::Pause{1}}});
-    const Scene scene = draw(run, 0, ms(1000), ms(1000));
+    const Scene scene = timeline_between(run, 0, ms(1000), ms(1000));
     EXPECT_TRUE(has_text(scene, "A C go down (+1)")) << "healing an intact network does not count";
     EXPECT_FALSE(has_text(scene, "A crashes"));
 }
@@ -182,7 +177,7 @@ TEST(TimelineScene, timing_change_is_not_colored_as_a_fault) {
     sim::Timing timing;
     timing.heartbeat = ms(70);
     history::Run run = render_tests::with_leader_c({{ms(600), sim::SetTiming{timing}}});
-    const Scene scene = draw(run, 0, ms(1000), ms(1000));
+    const Scene scene = timeline_between(run, 0, ms(1000), ms(1000));
     const auto found = std::ranges::find_if(scene.shapes, [&](const Shape& shape) {
         const auto* text = std::get_if<Text>(&shape);
         return text != nullptr && text->text.find("70 ms") != std::string::npos;
@@ -193,15 +188,15 @@ TEST(TimelineScene, timing_change_is_not_colored_as_a_fault) {
 
 TEST(TimelineScene, clicking_a_mark_targets_its_time) {
     history::Run run = render_tests::partitioned();
-    const Scene scene = draw(run, 0, ms(1000), ms(900));
-    const Rect lanes = lanes_area(kArea, 16);
+    const Scene scene = timeline_between(run, 0, ms(1000), ms(900));
+    const Rect lanes = lanes_area(kTimelineArea, 16);
     EXPECT_EQ(hit_test(scene, {lanes.x + 0.3F * lanes.width, lanes.y + 3}), Target(TimeTarget{ms(300)}));
 }
 
 TEST(TimelineScene, nothing_reaches_beyond_the_lanes) {
     history::Run run = render_tests::partitioned();
-    const Rect lanes = lanes_area(kArea, 16);
-    const Scene scene = draw(run, ms(120), ms(420), ms(405));
+    const Rect lanes = lanes_area(kTimelineArea, 16);
+    const Scene scene = timeline_between(run, ms(120), ms(420), ms(405));
     for (const Shape& shape : scene.shapes) {
         if (const auto* line = std::get_if<Line>(&shape)) {
             EXPECT_GE(std::min(line->from.x, line->to.x), lanes.x - 5);
@@ -225,7 +220,7 @@ TEST(TimelineScene, common_past_looks_the_same_in_every_branch) {
         render_tests::with_leader_c({busy[0], busy[2]}); // both need request rows, for the same layout
     history::Run busy_run = render_tests::with_leader_c(busy);
     const auto past_shapes = [](const Scene& scene, sim::Time from, sim::Time to) {
-        const Rect lanes = lanes_area(kArea, 16);
+        const Rect lanes = lanes_area(kTimelineArea, 16);
         const float end = lanes.x + lanes.width * static_cast<float>(ms(990) - from) / static_cast<float>(to - from);
         std::vector<Shape> shapes;
         for (const Shape& shape : scene.shapes) {
@@ -241,18 +236,18 @@ TEST(TimelineScene, common_past_looks_the_same_in_every_branch) {
     };
     for (const sim::Time from : {sim::Time{0}, ms(500), ms(800)}) {
         for (const sim::Time to : {ms(1200), ms(1700), ms(3000), ms(9000)}) {
-            const auto quiet = past_shapes(draw(quiet_run, from, to, to), from, to);
+            const auto quiet = past_shapes(timeline_between(quiet_run, from, to, to), from, to);
             if (to < ms(2000)) {
                 EXPECT_GT(quiet.size(), 10U);
             }
-            EXPECT_TRUE(past_shapes(draw(busy_run, from, to, to), from, to) == quiet) << from << ' ' << to;
+            EXPECT_TRUE(past_shapes(timeline_between(busy_run, from, to, to), from, to) == quiet) << from << ' ' << to;
         }
     }
 }
 
 TEST(TimelineScene, loss_at_a_stopped_node_is_visible_on_its_lane) {
     history::Run run = render_tests::with_leader_c({{ms(240), sim::Kill{0}}});
-    const Scene scene = draw(run, ms(200), ms(700), ms(700));
+    const Scene scene = timeline_between(run, ms(200), ms(700), ms(700));
     const auto row = std::ranges::find(scene.hits, Target(NodeTarget{0}), &HitArea::target);
     ASSERT_NE(row, scene.hits.end());
     const float lane_y = row->rect->center().y;
@@ -296,7 +291,7 @@ std::vector<Box> rounds_of(const Scene& scene) {
 TEST(TimelineScene, replies_are_arrows_if_their_requests_are) {
     history::Run run = render_tests::with_leader_c();
     for (const sim::Time to : {ms(600), ms(1500), ms(2100), ms(4000), ms(9000), ms(20'000), ms(60'000)}) {
-        const std::vector<Line> arrows = arrows_of(draw(run, ms(200), to, to));
+        const std::vector<Line> arrows = arrows_of(timeline_between(run, ms(200), to, to));
         const auto replies = std::ranges::count_if(arrows, [](const Line& line) { return line.stroke.dash > 0; });
         const auto requests = static_cast<std::ptrdiff_t>(arrows.size()) - replies;
         EXPECT_NEAR(static_cast<double>(replies), static_cast<double>(requests), 4) << to;
@@ -306,10 +301,10 @@ TEST(TimelineScene, replies_are_arrows_if_their_requests_are) {
 
 TEST(TimelineScene, round_whose_arrows_do_not_fit_is_a_tick) {
     history::Run run = render_tests::with_leader_c();
-    EXPECT_EQ(rounds_of(draw(run, ms(200), ms(1200), ms(1200))).size(), 0U);
-    const auto ticks = static_cast<double>(rounds_of(draw(run, ms(200), ms(6200), ms(6200))).size());
+    EXPECT_EQ(rounds_of(timeline_between(run, ms(200), ms(1200), ms(1200))).size(), 0U);
+    const auto ticks = static_cast<double>(rounds_of(timeline_between(run, ms(200), ms(6200), ms(6200))).size());
     EXPECT_NEAR(ticks, 6000.0 / 50, 1);
-    const std::vector<Box> band = rounds_of(draw(run, ms(200), ms(60'200), ms(60'200)));
+    const std::vector<Box> band = rounds_of(timeline_between(run, ms(200), ms(60'200), ms(60'200)));
     ASSERT_FALSE(band.empty());
     EXPECT_LT(band.size(), 5U) << "constant traffic is one band";
 }
@@ -330,8 +325,8 @@ TEST(TimelineScene, entries_differ_from_heartbeats_at_every_zoom) {
         return found;
     };
     for (const sim::Time to : {ms(1200), ms(6000), ms(60'000)}) {
-        const auto heartbeats = styles(draw(quiet, ms(200), to, to));
-        const auto both = styles(draw(busy, ms(200), to, to));
+        const auto heartbeats = styles(timeline_between(quiet, ms(200), to, to));
+        const auto both = styles(timeline_between(busy, ms(200), to, to));
         EXPECT_GT(both.size(), heartbeats.size()) << to;
     }
 }
@@ -346,11 +341,11 @@ TEST(TimelineScene, each_input_has_a_mark_or_is_counted_by_one) {
         inputs.push_back({at + ms(900), sim::Restart{node}});
     }
     history::Run run = render_tests::with_leader_c(inputs);
-    const Scene scene = draw(run, 0, ms(300'000), ms(300'000));
+    const Scene scene = timeline_between(run, 0, ms(300'000), ms(300'000));
     std::size_t counted = 0;
     for (const Shape& shape : scene.shapes) {
         const auto* text = std::get_if<Text>(&shape);
-        if (text == nullptr || text->at.y < lanes_area(kArea, 16).y || text->text.size() < 2) continue;
+        if (text == nullptr || text->at.y < lanes_area(kTimelineArea, 16).y || text->text.size() < 2) continue;
         const std::size_t plus = text->text.rfind(" (+");
         counted += 1 + (plus == std::string::npos ? 0 : std::stoul(text->text.substr(plus + 3)));
     }
@@ -362,7 +357,7 @@ TEST(TimelineScene, fault_labels_have_priority_over_other_marks) {
     for (sim::Time at = ms(1000); at < ms(60'000); at += ms(100))
         inputs.push_back({at, sim::Request{1, 2, {raft::Op::Add, 1}}});
     history::Run run = render_tests::with_leader_c(inputs);
-    const Scene scene = draw(run, 0, ms(60'000), ms(60'000));
+    const Scene scene = timeline_between(run, 0, ms(60'000), ms(60'000));
     EXPECT_TRUE(std::ranges::any_of(scene.shapes, [](const Shape& shape) {
         const auto* text = std::get_if<Text>(&shape);
         return text != nullptr && text->text.starts_with("A crashes");
@@ -378,10 +373,10 @@ TEST(TimelineScene, loss_crosses_are_stable_while_scrolling) {
         inputs.push_back({at, sim::Request{1, 2, {raft::Op::Add, 1}}});
     inputs.push_back({ms(3000), partition});
     history::Run run = render_tests::with_leader_c(inputs);
-    const Rect lanes = lanes_area(kArea, 16);
+    const Rect lanes = lanes_area(kTimelineArea, 16);
     const auto crosses_at = [&](sim::Time from) {
         const Scene scene = timeline_scene(render_tests::timeline_of(run, from, from + ms(6000)), render_tests::view(),
-                                           kArea, from, from + ms(6000), from + ms(6000));
+                                           kTimelineArea, from, from + ms(6000), from + ms(6000));
         std::set<std::int64_t> cross_times;
         for (const Shape& shape : scene.shapes) {
             const auto* line = std::get_if<Line>(&shape);
@@ -407,13 +402,13 @@ TEST(TimelineScene, shape_count_is_bounded_for_an_hour_long_run) {
     }
     history::Run run = render_tests::with_leader_c(inputs);
     for (const sim::Time to : {ms(60'000), ms(600'000), ms(3'600'000)})
-        EXPECT_LT(draw(run, 0, to, to).shapes.size(), 9000U) << to;
+        EXPECT_LT(timeline_between(run, 0, to, to).shapes.size(), 9000U) << to;
 }
 
 TEST(TimelineScene, small_area_keeps_lanes_apart) {
     history::Run run = render_tests::partitioned();
     const Rect area{0, 0, 500, 70};
-    const Scene scene = draw(run, 0, ms(700), ms(600), area);
+    const Scene scene = timeline_between(run, 0, ms(700), ms(600), area);
     for (const Shape& shape : scene.shapes) {
         if (const auto* box = std::get_if<Box>(&shape)) {
             EXPECT_LE(box->rect.bottom(), area.bottom());

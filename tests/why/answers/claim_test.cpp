@@ -8,8 +8,6 @@
 
 namespace {
 
-using why_tests::kMs;
-
 sim::Config at_once(int nodes = 5) {
     sim::Config config;
     config.options.nodes = static_cast<std::uint8_t>(nodes);

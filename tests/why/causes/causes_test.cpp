@@ -12,7 +12,6 @@ using why_tests::causes_of;
 using why_tests::causes_of_last;
 using why_tests::events_of_kind;
 using why_tests::has_input;
-using why_tests::kMs;
 using why_tests::nodes_with;
 using why_tests::times_of;
 

@@ -11,7 +11,6 @@ using why_tests::has;
 using why_tests::kA;
 using why_tests::kB;
 using why_tests::kC;
-using why_tests::kMs;
 
 const sim::TimedInput kFirstLeader{100 * kMs, sim::FireTimer{kA}};
 

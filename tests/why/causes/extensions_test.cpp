@@ -16,7 +16,6 @@ using why_tests::kB;
 using why_tests::kC;
 using why_tests::kD;
 using why_tests::kE;
-using why_tests::kMs;
 using why_tests::three_nodes;
 
 using raft::NodeEventKind;

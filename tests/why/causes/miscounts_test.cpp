@@ -13,7 +13,6 @@ using raft::Rule;
 using why_tests::kA;
 using why_tests::kB;
 using why_tests::kC;
-using why_tests::kMs;
 
 // Node 1's vote for term 1 arrives when node 0 is a candidate in term 2, in which node 1 has voted for itself.
 history::Run late_vote(raft::RuleSet disabled) {

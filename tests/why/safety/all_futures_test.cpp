@@ -16,10 +16,9 @@ using why_tests::kB;
 using why_tests::kC;
 using why_tests::kD;
 using why_tests::kE;
-using why_tests::kMs;
 
 // A leads from 100 ms on, and has one entry committed at 290 ms.
-std::vector<sim::TimedInput> with_leader_a(std::vector<sim::TimedInput> inputs) {
+std::vector<sim::TimedInput> with_entry_of_a(std::vector<sim::TimedInput> inputs) {
     inputs.insert(inputs.begin(),
                   {{100 * kMs, sim::FireTimer{kA}}, {150 * kMs, sim::Request{1, kA, {raft::Op::Set, 5}}}});
     return inputs;
@@ -36,7 +35,7 @@ sim::Config eager_config(raft::NodeSet members = {}) {
 TEST(Safety, ignore_votes_of_non_members_in_threats_to_an_entry) {
     history::Run run(
         eager_config(raft::NodeSet{kA, kB, kC}),
-        with_leader_a({{390 * kMs, sim::Isolate{kA}}, {400 * kMs, sim::Request{1, kA, {raft::Op::Set, 6}}}}));
+        with_entry_of_a({{390 * kMs, sim::Isolate{kA}}, {400 * kMs, sim::Request{1, kA, {raft::Op::Set, 6}}}}));
     const auto threats = check::threats_to(run.at(450 * kMs), {2, 1});
     ASSERT_EQ(threats.size(), 2U);
     for (const check::Threat& threat : threats)
@@ -48,9 +47,9 @@ TEST(Safety, find_threats_under_the_previous_configuration) {
     sim::Partition partition;
     partition.group[kB] = partition.group[kC] = 1;
     history::Run run(eager_config(raft::NodeSet{kA, kB, kC}),
-                     with_leader_a({{300 * kMs, sim::ChangeMembers{raft::NodeSet{kA, kB, kC, kD}}},
-                                    {301 * kMs, partition},
-                                    {400 * kMs, sim::Request{1, kA, {raft::Op::Set, 7}}}}));
+                     with_entry_of_a({{300 * kMs, sim::ChangeMembers{raft::NodeSet{kA, kB, kC, kD}}},
+                                      {301 * kMs, partition},
+                                      {400 * kMs, sim::Request{1, kA, {raft::Op::Set, 7}}}}));
     const sim::World& world = run.at(500 * kMs);
     const raft::Index last = world.servers[kA].node.log.last_index();
     EXPECT_FALSE(why::is_true(why::IsSafe{kA, last}, world));
@@ -63,10 +62,10 @@ TEST(Safety, count_failures_by_the_configuration_of_a_node_that_can_win) {
     sim::Partition partition;
     for (const raft::NodeId node : {kB, kC, kD, kE})
         partition.group[node] = 1;
-    history::Run run(config, with_leader_a({{400 * kMs, sim::ChangeMembers{raft::NodeSet::first(6)}},
-                                            {455 * kMs, partition},
-                                            {480 * kMs, sim::Kill{kA}},
-                                            {485 * kMs, sim::Heal{}}}));
+    history::Run run(config, with_entry_of_a({{400 * kMs, sim::ChangeMembers{raft::NodeSet::first(6)}},
+                                              {455 * kMs, partition},
+                                              {480 * kMs, sim::Kill{kA}},
+                                              {485 * kMs, sim::Heal{}}}));
     EXPECT_EQ(why::deciding_members(run.at(490 * kMs)).members, raft::NodeSet::first(5));
 }
 
@@ -79,7 +78,7 @@ TEST(Safety, find_threats_under_an_upcoming_configuration) {
         config.timing.max_entries = 1;
         inputs.insert(inputs.begin(), {{300 * kMs, sim::ChangeMembers{raft::NodeSet{kB}}},
                                        {301 * kMs, sim::Request{2, kA, {raft::Op::Set, 8}}}});
-        return history::Run(config, with_leader_a(std::move(inputs)));
+        return history::Run(config, with_entry_of_a(std::move(inputs)));
     };
     history::Run run = two_members({});
     const sim::World& world = run.at(307 * kMs);

@@ -10,8 +10,6 @@
 
 namespace {
 
-using why_tests::kMs;
-
 TEST(ClientsVerdict, answers_fit_one_order_whatever_fails) {
     std::size_t answers = 0;
     for (std::uint64_t seed = 1; seed <= 60; ++seed) {

@@ -23,7 +23,7 @@ namespace {
 // In em.
 constexpr float kMinChoiceWidth = 18;
 constexpr float kCountFieldWidth = 3.5F;
-constexpr float kGap = 0.6F;
+constexpr float kHandsGap = 0.6F;
 constexpr float kColumnGap = 1.8F;
 
 constexpr float kMaxChoicesHeightFraction = 0.5F; // of the window; further choices scroll
@@ -96,7 +96,7 @@ HandsDialog::Plan HandsDialog::plan(const Style& style, const RunContext& contex
         hands_.fill(std::vector<int>(body.choices.size()));
         has_second_round_ = false;
     }
-    const float gap = std::round(style.em * kGap);
+    const float gap = std::round(style.em * kHandsGap);
     const float inner_width = card.text.width;
     Plan result{.width = inner_width + ImGui::GetStyle().ScrollbarSize,
                 .question = body.paragraphs.empty() ? "" : body.paragraphs.front().text,
@@ -147,7 +147,7 @@ void HandsDialog::draw_choices(const Style& style, const Plan& plan) {
 
 void HandsDialog::show(const Style& style, const RunContext& context, const Plan& plan, Actions& actions) {
     claim_remote_keys();
-    const float gap = std::round(style.em * kGap);
+    const float gap = std::round(style.em * kHandsGap);
     const float left = std::round((ImGui::GetWindowWidth() - plan.width + ImGui::GetStyle().ScrollbarSize) / 2);
     const float button_size = ImGui::GetFrameHeight();
     const float buttons_top = plan.height - gap - button_size;

@@ -20,7 +20,7 @@ namespace {
 
 // In em.
 constexpr float kColumnWidth = 2.1F;
-constexpr float kRowHeight = 1.75F;
+constexpr float kFaultRowHeight = 1.75F;
 constexpr float kChipRadius = 0.7F;
 
 // Returns the initial partition: the selected nodes against the others, or else the two existing groups, or else a
@@ -84,7 +84,7 @@ void partition_chooser(const Style& style, const RunContext& context, Actions& a
 
     const float max_column_width = (ImGui::GetIO().DisplaySize.x - 4 * style.em) / static_cast<float>(nodes);
     const float column_width = std::min(std::max(kColumnWidth * style.em, style.touch_size), max_column_width);
-    const float column_height = std::max(2 * std::round(kRowHeight * style.em), style.touch_size);
+    const float column_height = std::max(2 * std::round(kFaultRowHeight * style.em), style.touch_size);
     const ImVec2 size{std::round(column_width), column_height};
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     const float gap = std::round(0.1F * style.em);

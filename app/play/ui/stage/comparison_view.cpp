@@ -14,12 +14,12 @@
 namespace app {
 namespace {
 
-constexpr float kMinHeaderHeight = 2.7F; // in em
-constexpr float kTitleOnlyHeight = 2;    // em
-constexpr float kRowHeight = 1.75F;      // em
-constexpr float kCloseButtonGap = 0.5F;  // em
-constexpr float kMinStageHeight = 14;    // em
-constexpr std::size_t kMaxTableRows = 7; // a longer table would not be read
+constexpr float kMinHeaderHeight = 2.7F;      // in em
+constexpr float kTitleOnlyHeight = 2;         // em
+constexpr float kComparisonRowHeight = 1.75F; // em
+constexpr float kCloseButtonGap = 0.5F;       // em
+constexpr float kMinStageHeight = 14;         // em
+constexpr std::size_t kMaxTableRows = 7;      // a longer table would not be read
 
 struct BranchHeader {
     const std::string& name;
@@ -166,7 +166,7 @@ void draw_comparison_borders(const Style& style, const ComparisonPlan& plan, ImV
 ComparisonPlan plan_comparison(const Style& style, const Comparison& comparison, ImVec2 size) {
     ComparisonPlan plan{.stacked = size.x < size.y,
                         .header_height = branch_header_height(style),
-                        .row_height = std::round(style.em * kRowHeight)};
+                        .row_height = std::round(style.em * kComparisonRowHeight)};
     if (comparison.is_part_of_lesson) {
         plan.header_height = std::round(kTitleOnlyHeight * style.em);
         plan.row_height = 0;

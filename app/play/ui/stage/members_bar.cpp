@@ -21,7 +21,7 @@ namespace {
 
 // In em.
 constexpr float kBarMargin = 1;
-constexpr float kGap = 0.4F;
+constexpr float kMembersGap = 0.4F;
 constexpr float kMinWidthForOneLine = 44;
 constexpr float kChooserWidth = 20;
 
@@ -68,9 +68,9 @@ void joint_change_chooser(const Style& style, const sim::World& world, Actions& 
     float row_width = 0;
     for (raft::NodeId node = 0; node < world.node_count(); ++node) {
         const std::string name = node_name(node, style.catalog);
-        const float needed = button_width(style, name) + kGap * style.em;
+        const float needed = button_width(style, name) + kMembersGap * style.em;
         if (row_width + needed > width) row_width = 0;
-        if (row_width > 0) ImGui::SameLine(0, kGap * style.em);
+        if (row_width > 0) ImGui::SameLine(0, kMembersGap * style.em);
         row_width += needed;
         const bool is_chosen = !left_out.contains(node);
         if (!segment_button(style, name + "###member_" + name, is_chosen)) continue;
@@ -100,7 +100,7 @@ void joint_change_button(const Style& style, const sim::World& world, const std:
     if (!ImGui::IsPopupOpen("###joint_change_menu")) return;
     const ImVec2 screen = ImGui::GetIO().DisplaySize;
     const float right = std::min(std::max(ImGui::GetItemRectMax().x, (kChooserWidth + 3) * style.em), screen.x);
-    const float bottom = ImGui::GetItemRectMin().y - kGap * style.em;
+    const float bottom = ImGui::GetItemRectMin().y - kMembersGap * style.em;
     ImGui::SetNextWindowPos({right, bottom}, ImGuiCond_Always, {1, 1});
     ImGui::SetNextWindowSizeConstraints({0, 0}, {right, std::max(bottom, 4 * style.em)});
     push_popup_style(style, Popup::Menu);
@@ -146,13 +146,13 @@ bool has_membership_work(const Style& style, const sim::World& world) {
 
 MembersBarPlan plan_members_bar(const Style& style, float width) {
     const bool text_above = width < kMinWidthForOneLine * style.em;
-    const float text_height = text_above ? ImGui::GetTextLineHeight() + kGap * style.em : 0;
-    return {std::round(text_height + ImGui::GetFrameHeight() + kGap * style.em), width, text_above};
+    const float text_height = text_above ? ImGui::GetTextLineHeight() + kMembersGap * style.em : 0;
+    return {std::round(text_height + ImGui::GetFrameHeight() + kMembersGap * style.em), width, text_above};
 }
 
 void members_bar(const Style& style, const RunContext& context, const MembersBarPlan& plan, Actions& actions) {
     const sim::World& world = context.world;
-    const float gap = kGap * style.em;
+    const float gap = kMembersGap * style.em;
     const float available_width = plan.width - 2 * kBarMargin * style.em;
     const std::string pending = pending_change_text(world, style.catalog);
     const raft::NodeSet outside = outsiders(world);

@@ -17,16 +17,16 @@
 namespace app {
 namespace {
 
-constexpr float kMaxCardWidth = 30; // em
-constexpr float kMinHintWidth = 18; // em; a narrower space is left empty
-constexpr float kNameHeight = 1.5F; // em; height of the name above each of two timelines
+constexpr float kMaxTimelineCardWidth = 30; // em
+constexpr float kMinHintWidth = 18;         // em; a narrower space is left empty
+constexpr float kNameHeight = 1.5F;         // em; height of the name above each of two timelines
 
 // The smallest timeline has these heights, in em.
 constexpr float kMinLaneHeight = 1.1F;
 constexpr float kMinHeightAroundLanes = 3.2F;
 
 void draw_sentence(const Style& style, const Sentence& sentence) {
-    const float width = style.em * kMaxCardWidth;
+    const float width = style.em * kMaxTimelineCardWidth;
     {
         const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
         text_wrapped(sentence.title, style.theme.text, width);

@@ -17,12 +17,12 @@
 #include "app/play/files/autosave.h"
 #include "raft/file/scenario/scenario.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 #include "tests/source_folder.h"
 
 namespace {
 
 using app_tests::Interface;
-constexpr sim::Time kMs = sim::kMillisecond;
 constexpr std::chrono::seconds kTimeout{60}; // enough for a busy machine with software rendering
 
 // Runs a shell command, and terminates it on destruction.

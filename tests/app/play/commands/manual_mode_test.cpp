@@ -6,12 +6,14 @@
 
 #include "app/play/commands/step_commands.h"
 #include "app/play/text/event_text.h"
+#include "tests/app/common_steps.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
 using app_tests::Interface;
-constexpr sim::Time kMs = sim::kMillisecond;
+using app_tests::last_input;
 
 app::ManualMode manual_mode_in(Interface& ui) {
     const auto manual = app::manual_mode_of(ui.session(), ui.world(), ui.view_state());
@@ -23,10 +25,6 @@ app::ManualMode manual_mode_in(Interface& ui) {
 sim::Input selected(Interface& ui) {
     const app::ManualMode manual = manual_mode_in(ui);
     return manual.selected_choice() == nullptr ? sim::Input(sim::Heal{}) : manual.selected_choice()->input;
-}
-
-sim::Input last_input(Interface& ui) {
-    return app_tests::inputs_of(ui.session()).back().input;
 }
 
 // Advances to a time with a leader and several messages in flight.

@@ -14,10 +14,9 @@
 #include "app/play/files/autosave.h"
 #include "raft/file/scenario/input_json.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace {
-
-constexpr sim::Time kMs = sim::kMillisecond;
 
 // Returns the i-th test input. Their texts vary in length.
 sim::TimedInput input(int i) {

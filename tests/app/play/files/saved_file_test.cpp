@@ -5,11 +5,11 @@
 
 #include "raft/file/export/events_json.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
 using app_tests::Interface;
-constexpr sim::Time kMs = sim::kMillisecond;
 
 void kill(Interface& ui, std::string_view node, sim::Time at) {
     ui.pause_at(at);

@@ -21,7 +21,7 @@ namespace {
 using app_tests::Interface;
 using Phase = app::LessonPlayer::Phase;
 
-bool shows(const render::Scene& stage, const render::Target& target) {
+bool has_hit_area(const render::Scene& stage, const render::Target& target) {
     return std::ranges::any_of(stage.hits, [&](const render::HitArea& hit) {
         return hit.target == target && stage.area.contains(hit.rect ? hit.rect->center() : (hit.a + hit.b) * 0.5F);
     });
@@ -52,7 +52,8 @@ void expect_pointed_items(const render::Scene& stage, const app::LessonFocus& fo
         const sim::TextTarget& spot = focus.pointed_spots[i];
         const auto* part = std::get_if<sim::PartTarget>(&spot);
         if (part != nullptr && part->part == sim::NodePart::Log) continue; // see expect_entries()
-        EXPECT_TRUE(shows(stage, part != nullptr ? render::NodeTarget{part->node} : std::get<render::Target>(spot)))
+        EXPECT_TRUE(
+            has_hit_area(stage, part != nullptr ? render::NodeTarget{part->node} : std::get<render::Target>(spot)))
             << "item " << i << " of those that it points at is not visible";
     }
 }

@@ -4,11 +4,11 @@
 #include "app/play/files/open_document.h"
 #include "app/play/panel_data/panel_data.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace app_tests::caches {
 namespace {
 
-constexpr sim::Time kMs = sim::kMillisecond;
 constexpr std::uint64_t kFrames = 120;
 
 // A is cut off. SET 8 is committed without it at 630 ms, and its stale answer arrives at 700 ms.

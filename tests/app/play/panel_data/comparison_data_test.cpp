@@ -7,25 +7,25 @@
 #include <map>
 
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
 using app_tests::Interface;
-constexpr sim::Time kMs = sim::kMillisecond;
 
 const render::Catalog& catalog_for(std::string_view language = "en") {
     return app_tests::languages().get(language).catalog;
 }
 
-void apply_at(Interface& ui, sim::Time at, const sim::Input& input) {
+void pause_and_apply(Interface& ui, sim::Time at, const sim::Input& input) {
     ui.pause_at(at * kMs);
     ui.program().apply(app::ApplyInputs{input});
 }
 
 // Creates a root branch with a partition, and a second branch in which a node is stopped instead.
 void make_two_branches(Interface& ui) {
-    apply_at(ui, 900, sim::Partition{{0, 0, 1, 1, 1}});
-    apply_at(ui, 700, sim::Kill{2});
+    pause_and_apply(ui, 900, sim::Partition{{0, 0, 1, 1, 1}});
+    pause_and_apply(ui, 700, sim::Kill{2});
     ui.pause_at(1'500 * kMs);
 }
 
@@ -152,7 +152,7 @@ TEST(Comparison, follows_the_current_time_in_both_directions) {
 // Undoing an action leaves a branch without actions of its own, which is identical to its parent.
 TEST(Comparison, after_undo_compares_with_the_undone_branch_and_is_in_the_menu) {
     Interface ui({.scenario = app_tests::quiet_scenario(1)});
-    apply_at(ui, 900, sim::Kill{0});
+    pause_and_apply(ui, 900, sim::Kill{0});
     ui.key(ImGuiKey_Z, ImGuiMod_Ctrl);
     ui.run_frames();
     ui.type("=");

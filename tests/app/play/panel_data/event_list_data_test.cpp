@@ -10,17 +10,15 @@
 #include "raft/sim/logs.h"
 #include "raft/sim/situations.h"
 #include "render/scene/mentions.h"
+#include "tests/app/common_steps.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 #include "tests/sim/random_scenario.h"
 
 namespace {
 
+using app_tests::english;
 using app_tests::Interface;
-constexpr sim::Time kMs = sim::kMillisecond;
-
-render::Catalog english() {
-    return app_tests::languages().get("en").catalog;
-}
 
 // Returns all sentences up to a position, collected in one pass.
 std::vector<app::Sentence> sentences_until(history::Run& run, history::BranchTime position, bool with_minor) {

@@ -7,18 +7,16 @@
 #include "app/play/panel_data/rules_data.h"
 #include "app/play/ui/side_panel/rules_tab.h"
 #include "raft/history/rule_usage.h"
+#include "tests/app/common_steps.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 #include "tests/sim/random_scenario.h"
 
 namespace {
 
+using app_tests::english;
 using app_tests::Interface;
 using raft::Rule;
-constexpr sim::Time kMs = sim::kMillisecond;
-
-const render::Catalog& english() {
-    return app_tests::languages().get("en").catalog;
-}
 
 // Counts the uses from the start, in a separate simulation.
 history::RuleUses count_uses(const history::Run& run, history::BranchTime position) {

@@ -4,12 +4,12 @@
 #include <algorithm>
 
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
 using app_tests::Interface;
 using check::Property;
-constexpr sim::Time kMs = sim::kMillisecond;
 
 // Every candidate gets every vote, so two leaders of one term are possible.
 file::Scenario two_leaders() {
@@ -20,7 +20,7 @@ file::Scenario two_leaders() {
 }
 
 // Plays until playback stops, in frames of 1/60 s.
-void play(app::Session& session) {
+void play_until_paused(app::Session& session) {
     session.set_playing(true);
     for (int i = 0; i < 600 && session.playing(); ++i)
         session.tick(1.0 / 60);
@@ -29,7 +29,7 @@ void play(app::Session& session) {
 TEST(Violation, stops_playback_at_that_moment_once) {
     app::Session session(two_leaders());
     session.apply(app::SetSpeed{1});
-    play(session);
+    play_until_paused(session);
     ASSERT_FALSE(session.playing());
     const check::Violation* violation = session.history().first_violation(Property::ElectionSafety, session.now());
     ASSERT_NE(violation, nullptr);
@@ -54,7 +54,7 @@ TEST(Violation, stops_playback_of_a_known_run_as_well) {
     ASSERT_NE(violation, nullptr);
     const sim::Time at = violation->at;
     session.apply(app::GoTo{0});
-    play(session);
+    play_until_paused(session);
     EXPECT_EQ(session.now(), at);
 }
 

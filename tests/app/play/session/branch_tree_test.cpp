@@ -8,28 +8,17 @@
 
 #include "app/play/panel_data/branch_data.h"
 #include "raft/sim/random.h"
+#include "tests/app/common_steps.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
 using app::Session;
+using app_tests::apply_at;
+using app_tests::english;
 using app_tests::Interface;
-constexpr sim::Time kMs = sim::kMillisecond;
-
-const render::Catalog& english() {
-    return app_tests::languages().get("en").catalog;
-}
-
-void apply_at(Session& session, sim::Time at, const sim::Input& input) {
-    session.apply(app::GoTo{at * kMs});
-    session.apply(app::ApplyInputs{input});
-}
-
-Session paused_session() {
-    Session session(app_tests::quiet_scenario());
-    session.set_playing(false);
-    return session;
-}
+using app_tests::paused_session;
 
 // Branch 0 is the root. Branch 1 forks from it at 600 ms, 2 from 1 at 700 ms, and 3, the current one, from 0 at 400 ms.
 Session four_branches() {

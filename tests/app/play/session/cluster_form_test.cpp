@@ -4,11 +4,11 @@
 #include <gtest/gtest.h>
 
 #include "raft/sim/config.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
 using app::ClusterField;
-constexpr sim::Time kMs = sim::kMillisecond;
 
 app::ClusterForm default_form() {
     return app::cluster_form_of({});

@@ -7,12 +7,12 @@
 #include "app/play/panel_data/event_list_data.h"
 #include "app/play/session/session.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 #include "tests/sim/random_scenario.h"
 
 namespace {
 
-constexpr sim::Time kMs = sim::kMillisecond;
-constexpr sim::Time kEnd = sim::testing::kScenarioLength;
+constexpr sim::Time kScenarioEnd = sim::testing::kScenarioLength;
 
 file::Scenario random_run(std::uint64_t seed) {
     const auto scenario = sim::testing::random_scenario(seed);
@@ -28,7 +28,7 @@ std::vector<sim::Time> stop_times(app::Session& session, const app::SessionActio
         do {
             session.tick(0);
         } while (session.progress());
-        if (session.now() == before || session.now() > kEnd) break;
+        if (session.now() == before || session.now() > kScenarioEnd) break;
         found.push_back(session.now());
     }
     return found;
@@ -45,7 +45,7 @@ TEST_P(EventRows, of_faults_wins_and_commits_are_stops_in_both_directions) {
         const bool commits =
             highlight.is(history::EventKind::Commit) && highlight.similar_step != history::SimilarStep::LoadReplication;
         const bool needs_stop = commits || highlight.wins_election || highlight.is(history::EventKind::Fault);
-        if (!needs_stop || highlight.at == 0 || highlight.at > kEnd) continue;
+        if (!needs_stop || highlight.at == 0 || highlight.at > kScenarioEnd) continue;
         EXPECT_TRUE(std::ranges::binary_search(forward, highlight.at)) << highlight.at;
     }
     // After a jump, steps backward leave out the rounds of heartbeats.
@@ -60,14 +60,14 @@ TEST_P(EventRows, of_faults_wins_and_commits_are_stops_in_both_directions) {
 
 TEST_P(EventRows, have_the_same_stops_whether_later_events_are_known_or_not) {
     app::Session known(random_run(GetParam()));
-    app_tests::seek_to(known, kEnd + 2 * sim::kSecond);
+    app_tests::seek_to(known, kScenarioEnd + 2 * sim::kSecond);
     app_tests::seek_to(known, 0);
     app::Session unknown(random_run(GetParam()));
     app_tests::seek_to(unknown, 0);
     const auto steps = stop_times(unknown, app::StepToStop{true, {}});
     ASSERT_FALSE(steps.empty());
     EXPECT_EQ(stop_times(known, app::StepToStop{true, {}}), steps);
-    EXPECT_LE(unknown.run().known_until(unknown.position().branch), std::max(kEnd, unknown.now()))
+    EXPECT_LE(unknown.run().known_until(unknown.position().branch), std::max(kScenarioEnd, unknown.now()))
         << "nothing after it is known";
 }
 
@@ -92,10 +92,10 @@ TEST_P(EventRows, with_every_message_include_every_time_with_an_event) {
 // The periods that the headings describe match the world's actual leader and commit index.
 TEST_P(EventRows, headings_agree_with_the_world) {
     app::Session session(random_run(GetParam()));
-    app_tests::seek_to(session, kEnd);
+    app_tests::seek_to(session, kScenarioEnd);
     const history::Highlights& known = session.history().highlights();
     history::Run run(session.run().config(), session.run().inputs(0).to_vector());
-    for (sim::Time at = 7 * kMs; at < kEnd; at += 31 * kMs) {
+    for (sim::Time at = 7 * kMs; at < kScenarioEnd; at += 31 * kMs) {
         const history::LeadershipPeriod& period = known.periods().all()[known.periods().index_at(at)];
         const sim::World& world = run.at(at);
         EXPECT_EQ(known.committed_at(at), world.committed.index) << at;

@@ -4,13 +4,13 @@
 #include "app/play/session/event_search.h"
 #include "raft/lesson/condition.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
 using app_tests::Interface;
 using history::EventKind;
 using Choice = app::RunUntilForm::Choice;
-constexpr sim::Time kMs = sim::kMillisecond;
 
 file::Scenario story() {
     return std::get<file::Scenario>(file::read_scenario(

@@ -1,5 +1,6 @@
 // The times that a film shows, and the validation of its form.
 #include "app/play/session/film_plan.h"
+#include "tests/milliseconds.h"
 
 #include <gtest/gtest.h>
 
@@ -7,7 +8,6 @@ namespace {
 
 using app::FilmForm;
 using app::FilmTimes;
-constexpr sim::Time kMs = sim::kMillisecond;
 
 TEST(FilmTimes, are_evenly_spaced_and_stop_at_the_end) {
     const FilmTimes times{.from = 100 * kMs, .to = 400 * kMs, .speed = 0.1, .hold_seconds = 1};

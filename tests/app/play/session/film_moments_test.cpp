@@ -1,13 +1,12 @@
 // A film can show elections in slow motion, as the window does.
 #include "app/play/session/film_plan.h"
+#include "tests/milliseconds.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 
 namespace {
-
-constexpr sim::Time kMs = sim::kMillisecond;
 
 TEST(FilmMoments, match_film_times_unless_elections_are_slowed) {
     history::Run run{sim::Config{}, {{100 * kMs, sim::FireTimer{0}}}};

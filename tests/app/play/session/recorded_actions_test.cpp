@@ -2,13 +2,13 @@
 #include <gtest/gtest.h>
 
 #include "app/play/session/session.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
 using app::Session;
-constexpr sim::Time kMs = sim::kMillisecond;
 
-Session paused_session() {
+Session session_with_leader() {
     Session session(file::Scenario{});
     session.set_playing(false);
     session.apply(app::GoTo{600 * kMs});
@@ -34,7 +34,7 @@ std::vector<std::size_t> counts_after_each_undo(Session& session) {
 }
 
 TEST(RecordedActions, two_kills_one_after_the_other_are_two_steps) {
-    Session session = paused_session();
+    Session session = session_with_leader();
     session.apply(app::ApplyInputs{sim::Kill{1}});
     session.apply(app::ApplyInputs{sim::Kill{2}});
     Session reopened = reopen(session);
@@ -43,7 +43,7 @@ TEST(RecordedActions, two_kills_one_after_the_other_are_two_steps) {
 }
 
 TEST(RecordedActions, two_nodes_that_are_killed_together_are_one_step) {
-    Session session = paused_session();
+    Session session = session_with_leader();
     session.apply(app::ApplyInputs{sim::Kill{3}});
     session.apply(app::ApplyInputs{std::vector<sim::Input>{sim::Kill{3}, sim::Kill{1}, sim::Kill{2}}});
     Session reopened = reopen(session);
@@ -52,7 +52,7 @@ TEST(RecordedActions, two_nodes_that_are_killed_together_are_one_step) {
 }
 
 TEST(RecordedActions, are_flagged_in_the_events_and_on_the_timeline) {
-    Session session = paused_session();
+    Session session = session_with_leader();
     session.apply(app::ApplyInputs{sim::Kill{3}});
     session.apply(app::ApplyInputs{std::vector<sim::Input>{sim::Kill{1}, sim::Kill{2}}});
     std::vector<bool> in_events;

@@ -5,11 +5,11 @@
 
 #include "app/play/session/playback_speed.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
 using app::Session;
-constexpr sim::Time kMs = sim::kMillisecond;
 
 Session paused_at(sim::Time at, file::Scenario scenario = app_tests::quiet_scenario()) {
     Session session(scenario);

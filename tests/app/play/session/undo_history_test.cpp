@@ -3,27 +3,24 @@
 
 #include "app/play/session/session.h"
 #include "raft/sim/random.h"
+#include "tests/app/common_steps.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
 using app::Session;
+using app_tests::apply_at;
 using Inputs = std::vector<sim::TimedInput>;
-constexpr sim::Time kMs = sim::kMillisecond;
 
-Session paused_session() {
+Session paused_default_session() {
     Session session(file::Scenario{});
     session.set_playing(false);
     return session;
 }
 
-void apply_at(Session& session, sim::Time at, const sim::Input& input) {
-    session.apply(app::GoTo{at * kMs});
-    session.apply(app::ApplyInputs{input});
-}
-
 TEST(Undo, reverts_the_latest_action_and_redo_repeats_it) {
-    Session session = paused_session();
+    Session session = paused_default_session();
     apply_at(session, 600, sim::Kill{1});
     apply_at(session, 900, sim::Kill{2});
     EXPECT_FALSE(session.undo_history().can_redo());
@@ -58,7 +55,7 @@ TEST(Undo, keeps_the_end_time_of_a_scenario) {
 }
 
 TEST(Undo, reverts_only_one_of_several_actions_at_the_same_time) {
-    Session session = paused_session();
+    Session session = paused_default_session();
     for (const raft::NodeId node : {0, 1, 2})
         apply_at(session, 0, sim::Kill{node});
     session.apply(app::Undo{});
@@ -68,7 +65,7 @@ TEST(Undo, reverts_only_one_of_several_actions_at_the_same_time) {
 }
 
 TEST(Undo, of_an_action_in_the_past_restores_the_replaced_branch) {
-    Session session = paused_session();
+    Session session = paused_default_session();
     apply_at(session, 600, sim::Kill{1});
     apply_at(session, 300, sim::Isolate{3});
     EXPECT_EQ(app_tests::inputs_of(session).size(), 1U);
@@ -79,7 +76,7 @@ TEST(Undo, of_an_action_in_the_past_restores_the_replaced_branch) {
 }
 
 TEST(Undo, undone_action_remains_as_a_branch) {
-    Session session = paused_session();
+    Session session = paused_default_session();
     apply_at(session, 600, sim::Kill{1});
     session.apply(app::Undo{});
     apply_at(session, 600, sim::Kill{2});
@@ -94,7 +91,7 @@ TEST(Undo, agrees_with_a_reference_model) {
     for (std::uint64_t seed = 0; seed < 40; ++seed) {
         SCOPED_TRACE(seed);
         sim::Random random(seed);
-        Session session = paused_session();
+        Session session = paused_default_session();
         std::vector<Inputs> states(1); // the inputs before the first action and after each one
         std::size_t current = 0;
         for (int step = 0; step < 60; ++step) {
@@ -178,7 +175,7 @@ TEST(Undo, end_time_follows_the_current_branch) {
 
 // A time that is hours ahead is reached over many frames, and any other action cancels the seek.
 TEST(LongSeek, runs_in_slices_and_any_action_cancels_it) {
-    Session session = paused_session();
+    Session session = paused_default_session();
     session.apply(app::GoTo{3600 * sim::kSecond});
     ASSERT_EQ(session.seek_target(), 3600 * sim::kSecond);
     EXPECT_LT(session.now(), 3600 * sim::kSecond);

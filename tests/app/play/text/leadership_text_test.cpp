@@ -4,10 +4,9 @@
 
 #include "app/play/text/event_list_text.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace {
-
-constexpr sim::Time kMs = sim::kMillisecond;
 
 std::vector<std::string> headings(const std::string& inputs, sim::Time now, const std::string& extra_keys = "") {
     const auto parsed = file::read_scenario(R"({"raftarium": 9, )" + extra_keys + R"("inputs": [)" + inputs + "]}");

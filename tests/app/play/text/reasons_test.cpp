@@ -9,7 +9,9 @@
 #include "app/play/text/safety_text.h"
 #include "app/practice/quiz_text.h"
 #include "raft/practice/question_cases.h"
+#include "tests/app/common_steps.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace app_tests::reason_tests {
 namespace {
@@ -21,11 +23,6 @@ using testing::Not;
 constexpr raft::NodeId kA = 0;
 constexpr raft::NodeId kB = 1;
 constexpr raft::NodeId kC = 2;
-constexpr sim::Time kMs = sim::kMillisecond;
-
-const render::Catalog& english() {
-    return languages().get("en").catalog;
-}
 
 file::Scenario counterexample(std::string_view flaw) {
     const auto path = assets() / "counterexamples" / (std::string(flaw) + ".json");

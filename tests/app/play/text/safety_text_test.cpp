@@ -3,16 +3,13 @@
 
 #include <gtest/gtest.h>
 
+#include "tests/app/common_steps.h"
 #include "tests/app/interface.h"
 
 namespace app_tests {
 namespace {
 
 using check::Property;
-
-const render::Catalog& english() {
-    return languages().get("en").catalog;
-}
 
 TEST(ContradictionText, distinguishes_two_requests_with_the_same_command) {
     check::Violation violation{.property = Property::LogMatching, .node = 1, .other = 4, .term = 1, .index = 1};

@@ -10,16 +10,17 @@
 #include "app/play/text/violation_labels.h"
 #include "raft/sim/lease.h"
 #include "render/stage/stage_scene.h"
+#include "tests/app/common_steps.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
+using app_tests::english;
 using testing::Contains;
 using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::StartsWith;
-
-constexpr sim::Time kMs = sim::kMillisecond;
 
 // Three nodes, of which A leads at first.
 file::Scenario scenario_of(const std::string& keys, const std::string& inputs) {
@@ -38,11 +39,7 @@ file::Scenario read_at_old_leader(int clock_percent) {
         {"at": 1000, "do": "request", "client": 1, "to": "A", "op": "GET"})");
 }
 
-const render::Catalog& english() {
-    return app_tests::languages().get("en").catalog;
-}
-
-void play(app::Session& session, int frames) {
+void play_frames(app::Session& session, int frames) {
     session.apply(app::SetSpeed{1});
     session.set_playing(true);
     for (int i = 0; i < frames && session.playing(); ++i)
@@ -80,7 +77,7 @@ int stops_with(app::Session& session, const std::string& part, sim::Time until) 
 
 TEST(StaleRead, stops_time_and_is_marked_with_the_write_that_it_missed) {
     app::Session session(read_at_old_leader(10));
-    play(session, 120);
+    play_frames(session, 120);
     ASSERT_FALSE(session.playing());
     EXPECT_EQ(session.now(), sim::find_client(session.world(), 1)->ended);
     EXPECT_EQ(session.take_notice().value_or(app::Notice{}).key, "safety.linearizable.broken");
@@ -93,7 +90,7 @@ TEST(StaleRead, stops_time_and_is_marked_with_the_write_that_it_missed) {
     EXPECT_THAT(texts_on_stage(session), Contains(english().fill("stage.wrong", {{"result", "0"}})));
 
     const sim::Time at = session.now();
-    play(session, 3);
+    play_frames(session, 3);
     EXPECT_GT(session.now(), at) << "it does not stop there again";
     session.apply(app::GoTo{at - 1});
     EXPECT_TRUE(marks_of(session).facts.empty());
@@ -105,7 +102,7 @@ TEST(StaleRead, has_a_marked_row_among_the_events_even_under_a_load) {
         file::Scenario scenario = read_at_old_leader(10);
         if (is_load) scenario.inputs.back().input = sim::Load{1, 10, 0, {raft::Op::Get, 0}};
         app::Session session(scenario);
-        play(session, 120);
+        play_frames(session, 120);
         app::EventListCache cache;
         const app::EventListData& list =
             app::list_events(cache, session.history(), {.now = session.now(), .expanded = {}}, english());
@@ -127,7 +124,7 @@ TEST(Violation, marks_both_leaders_of_a_term_while_the_second_one_leads) {
     app::Session session(scenario_of(R"("rules_off": ["vote_once_per_term"], )",
                                      R"({"at": 10, "do": "timeout", "node": "B"},
                                         {"at": 35, "do": "kill", "node": "A"}, {"at": 35, "do": "kill", "node": "B"})"));
-    play(session, 10);
+    play_frames(session, 10);
     const render::ViolationMarks marks = marks_of(session);
     ASSERT_EQ(marks.facts.size(), 2U);
     EXPECT_THAT((std::vector{marks.facts[0].targets.front(), marks.facts[1].targets.front()}),

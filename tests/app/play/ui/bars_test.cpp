@@ -5,11 +5,11 @@
 
 #include "render/stage/gesture_picture.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
 using app_tests::Interface;
-constexpr sim::Time kMs = sim::kMillisecond;
 
 TEST(TimeBar, play_button_pauses_and_resumes) {
     Interface ui;

@@ -6,11 +6,11 @@
 #include "app/play/commands/cluster_commands.h"
 #include "render/timeline/timeline_scene.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
 using app_tests::Interface;
-constexpr sim::Time kMs = sim::kMillisecond;
 
 std::vector<app::Sentence> sentences(Interface& ui) {
     std::vector<app::Sentence> all;

@@ -6,11 +6,11 @@
 #include "app/play/text/membership_text.h"
 #include "app/play/text/safety_text.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
 using testing::HasSubstr;
-constexpr sim::Time kMs = sim::kMillisecond;
 
 // A, B and C are the members of four nodes. A leads and has committed an entry.
 app::Session session_at(sim::Time now, const std::string& inputs) {

@@ -5,24 +5,23 @@
 
 #include <array>
 
+#include "tests/app/common_steps.h"
 #include "tests/app/interface.h"
 
 namespace {
 
 using app_tests::Interface;
+using app_tests::kEdgeTolerance;
 using Phase = app::LessonPlayer::Phase;
 
-// The anti-aliased edge of a line may extend this far outside.
-constexpr float kEdgeTolerance = 1.5F;
-
-struct Screen {
+struct PanelScreen {
     ImVec2 size;
     std::string language;
     int text_percent = 100;
 };
 
-std::vector<Screen> screens() {
-    std::vector<Screen> all;
+std::vector<PanelScreen> screens() {
+    std::vector<PanelScreen> all;
     for (const ImVec2 size : {ImVec2{1280, 720}, ImVec2{1600, 1000}, ImVec2{2560, 1440}}) {
         for (const app::Language& language : app_tests::languages().all()) {
             for (const int percent : {100, 150})
@@ -32,12 +31,12 @@ std::vector<Screen> screens() {
     return all;
 }
 
-std::string describe(const Screen& screen) {
+std::string describe(const PanelScreen& screen) {
     return std::to_string(static_cast<int>(screen.size.x)) + " wide, " + screen.language + ", " +
            std::to_string(screen.text_percent) + " %";
 }
 
-app::Settings settings_of(const Screen& screen) {
+app::Settings settings_of(const PanelScreen& screen) {
     return {.language = screen.language, .text_percent = screen.text_percent, .reduced_motion = true};
 }
 
@@ -71,7 +70,7 @@ void expect_fits(std::string_view id, std::string_view where) {
 }
 
 TEST(Panels, fit_their_planned_size_in_a_run) {
-    for (const Screen& screen : screens()) {
+    for (const PanelScreen& screen : screens()) {
         Interface ui({.scenario = app_tests::quiet_scenario(9), .settings = settings_of(screen), .size = screen.size});
         ui.pause_at(1'234'567);
         for (const char* id : {"###top_bar", "###time_bar", "###stage"})
@@ -91,7 +90,7 @@ TEST(Panels, fit_their_planned_size_in_a_run) {
 }
 
 TEST(Panels, fit_their_planned_size_at_every_step_of_a_lesson) {
-    for (const Screen& screen : screens()) {
+    for (const PanelScreen& screen : screens()) {
         Interface ui({.scenario = {}, .settings = settings_of(screen), .size = screen.size, .lesson = "walkthrough"});
         const std::size_t steps = ui.program().lesson()->lesson().steps.size();
         for (std::size_t step = 0; step < steps; step += step + 8 < steps ? 7 : 1) {
@@ -114,7 +113,7 @@ TEST(Panels, fit_their_planned_size_at_every_step_of_a_lesson) {
 
 // The card has space for the text of its longest step. If that would take too much from the stage, the text scrolls.
 TEST(Panels, lesson_text_is_fully_visible_at_normal_text_size) {
-    for (const Screen& screen : screens()) {
+    for (const PanelScreen& screen : screens()) {
         if (screen.text_percent != 100) continue;
         Interface ui({.scenario = {}, .settings = settings_of(screen), .size = screen.size, .lesson = "walkthrough"});
         const std::size_t steps = ui.program().lesson()->lesson().steps.size();

@@ -5,13 +5,13 @@
 
 #include <array>
 
+#include "tests/app/common_steps.h"
 #include "tests/app/interface.h"
 
 namespace {
 
 using app_tests::Interface;
-
-constexpr float kEdgeTolerance = 1.5F;
+using app_tests::kEdgeTolerance;
 
 // Finds an active window by the start of its own name. ImGui names a child window "parent/child".
 const ImGuiWindow* window_of(std::string_view id) {
@@ -59,7 +59,7 @@ float em() {
     return ImGui::GetStyle().FontSizeBase / 1.21F;
 }
 
-struct Screen {
+struct LayoutScreen {
     ImVec2 size;
     std::string language;
     int text_percent;
@@ -73,8 +73,8 @@ struct Screen {
     }
 };
 
-std::vector<Screen> large_text_screens() {
-    std::vector<Screen> all;
+std::vector<LayoutScreen> large_text_screens() {
+    std::vector<LayoutScreen> all;
     for (const ImVec2 size : {ImVec2{1280, 720}, ImVec2{1600, 1000}}) {
         for (const char* language : {"en", "zh"}) {
             for (const int percent : {150, 200, 300})
@@ -85,7 +85,7 @@ std::vector<Screen> large_text_screens() {
 }
 
 TEST(LargeText, keeps_playback_buttons_and_menus_usable) {
-    for (const Screen& config : large_text_screens()) {
+    for (const LayoutScreen& config : large_text_screens()) {
         Interface ui({.scenario = app_tests::quiet_scenario(), .settings = config.settings(), .size = config.size});
         ui.pause_at(812'345);
         for (const char* id : {"step_back", "play", "step", "time_menu", "main_menu"})
@@ -98,7 +98,7 @@ TEST(LargeText, keeps_playback_buttons_and_menus_usable) {
 }
 
 TEST(LargeText, keeps_the_request_box_usable) {
-    for (const Screen& config : large_text_screens()) {
+    for (const LayoutScreen& config : large_text_screens()) {
         Interface ui({.scenario = app_tests::quiet_scenario(), .settings = config.settings(), .size = config.size});
         ui.pause_at(500 * sim::kMillisecond);
         ui.key(ImGuiKey_Tab); // opens the side panel
@@ -114,12 +114,12 @@ TEST(LargeText, keeps_the_request_box_usable) {
 }
 
 TEST(Notice, is_unclipped_and_does_not_cover_top_bar_timeline_or_card) {
-    std::vector<Screen> all = large_text_screens();
+    std::vector<LayoutScreen> all = large_text_screens();
     for (const int percent : {100, 200}) {
         all.push_back({{1024, 640}, "en", percent});
         all.push_back({{1024, 640}, "zh", percent});
     }
-    for (const Screen& config : all) {
+    for (const LayoutScreen& config : all) {
         for (const char* lesson : {"", "walkthrough"}) {
             Interface ui({.scenario = app_tests::quiet_scenario(9),
                           .settings = config.settings(),
@@ -155,7 +155,7 @@ std::vector<ImRect> open_menus() {
 
 // A submenu opens beside its menu or expands inside it.
 TEST(Menus, do_not_cover_each_other) {
-    for (const Screen& config : large_text_screens()) {
+    for (const LayoutScreen& config : large_text_screens()) {
         Interface ui({.scenario = app_tests::quiet_scenario(), .settings = config.settings(), .size = config.size});
         ui.pause_at(500 * sim::kMillisecond);
         ui.click("title_menu");
@@ -179,7 +179,7 @@ TEST(Menus, do_not_cover_each_other) {
 }
 
 TEST(LongSeek, shows_progress_and_can_be_stopped) {
-    for (const Screen& config : {Screen{{1024, 640}, "en", 100}, Screen{{1280, 720}, "zh", 300}}) {
+    for (const LayoutScreen& config : {LayoutScreen{{1024, 640}, "en", 100}, LayoutScreen{{1280, 720}, "zh", 300}}) {
         for (const bool by_key : {false, true}) {
             Interface ui({.scenario = app_tests::quiet_scenario(), .settings = config.settings(), .size = config.size});
             ui.pause_at(0);

@@ -7,11 +7,11 @@
 
 #include "app/framework/user_settings.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
 using app_tests::Interface;
-constexpr sim::Time kMs = sim::kMillisecond;
 
 TEST(Tooltip, appears_while_the_run_is_paused) {
     Interface ui;

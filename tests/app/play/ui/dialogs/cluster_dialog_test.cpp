@@ -8,11 +8,11 @@
 
 #include "raft/file/scenario/format.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
 using app_tests::Interface;
-constexpr sim::Time kMs = sim::kMillisecond;
 
 void fill_in(Interface& ui, std::string_view field, std::string_view text) {
     if (!ui.exists(field)) ui.click("more_settings");

@@ -19,7 +19,7 @@ using app_tests::walkthrough;
 using Phase = app::LessonPlayer::Phase;
 
 // Presses Enter until the step has ended.
-void finish_step(Interface& ui) {
+void finish_step_with_enter(Interface& ui) {
     if (lesson_of(ui).phase() == Phase::Asking) ui.key(ImGuiKey_Enter);
     if (lesson_of(ui).phase() == Phase::Playing) ui.key(ImGuiKey_Enter);
     ASSERT_EQ(lesson_of(ui).phase(), Phase::Finished);
@@ -243,7 +243,7 @@ TEST(LessonWindow, next_lesson_starts_at_its_first_step) {
     Interface ui(setup);
     // Leaves a lesson after its first step, and then reaches it again as the item that follows a challenge.
     ui.choose({"place_learn", "topic.elections", "lesson=terms-are-a-clock"});
-    finish_step(ui);
+    finish_step_with_enter(ui);
     ui.key(ImGuiKey_Enter);
     ASSERT_GT(lesson_of(ui).step(), 0U);
     ui.apply(app::OpenLink{"#challenge=elect-a-leader"});
@@ -316,7 +316,7 @@ TEST(LessonWindow, cluster_can_be_explored_after_the_last_step) {
     const std::size_t last = lesson_of(ui).lesson().steps.size() - 1;
     ui.program().apply(app::GoToStep{last});
     ui.run_frames();
-    finish_step(ui);
+    finish_step_with_enter(ui);
     const std::uint64_t digest = digest_at_end_of(ui, last);
     const sim::Time at = ui.session().now();
     ui.click("lesson_explore");
@@ -330,7 +330,7 @@ TEST(LessonWindow, only_the_users_own_run_is_autosaved) {
     Interface ui(walkthrough());
     const auto file = ui.folder() / "state" / "last.json";
     go_to(ui, "silence");
-    finish_step(ui);
+    finish_step_with_enter(ui);
     EXPECT_FALSE(std::filesystem::exists(file));
     ui.apply(app::StepToPreviousEvent{}); // moves in time, but changes nothing
     EXPECT_FALSE(std::filesystem::exists(file));
@@ -352,7 +352,7 @@ TEST_P(EveryLessonInTheWindow, plays_forward_with_enter_and_back_with_backspace)
     const std::size_t steps = lesson_of(ui).lesson().steps.size();
     for (std::size_t step = 0; step < steps; ++step) {
         ASSERT_EQ(lesson_of(ui).step(), step);
-        finish_step(ui);
+        finish_step_with_enter(ui);
         ASSERT_EQ(sim::digest(ui.world()), digest_at_end_of(ui, step)) << lesson_of(ui).content().id;
         if (step + 1 < steps) ui.key(ImGuiKey_Enter);
     }
@@ -399,7 +399,7 @@ TEST_P(EveryLessonInTheWindow, switching_language_changes_only_the_text_at_every
     Interface ui(setup());
     const std::size_t steps = lesson_of(ui).lesson().steps.size();
     for (std::size_t step = 0; step < steps; ++step) {
-        finish_step(ui);
+        finish_step_with_enter(ui);
         const std::uint64_t digest = sim::digest(ui.world());
         const auto ids = ui.ids();
         const std::string title = ui.program().window_title();

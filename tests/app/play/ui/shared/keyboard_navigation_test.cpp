@@ -5,11 +5,11 @@
 #include <array>
 
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
 using app_tests::Interface;
-constexpr sim::Time kMs = sim::kMillisecond;
 
 TEST(KeyboardFocus, reaches_and_presses_controls) {
     Interface ui;

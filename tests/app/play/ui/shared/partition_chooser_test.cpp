@@ -1,16 +1,14 @@
 // The groups of a partition are chosen node by node, with mouse, keyboard or touch.
 #include <gtest/gtest.h>
 
+#include "tests/app/common_steps.h"
 #include "tests/app/interface.h"
 
 namespace {
 
 using app_tests::Interface;
-constexpr sim::Time kSettled = 600 * sim::kMillisecond;
-
-sim::Input last_input(Interface& ui) {
-    return app_tests::inputs_of(ui.session()).back().input;
-}
+using app_tests::kSettled;
+using app_tests::last_input;
 
 TEST(PartitionChooser, suggests_a_minority_and_moves_a_node_with_each_click) {
     Interface ui;

@@ -6,16 +6,14 @@
 
 #include "app/play/commands/cluster_commands.h"
 #include "app/play/commands/command_table.h"
+#include "tests/app/common_steps.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
 using app_tests::Interface;
-constexpr sim::Time kMs = sim::kMillisecond;
-
-std::string notice_of(Interface& ui) {
-    return ui.overlays().notice ? ui.overlays().notice->key : std::string();
-}
+using app_tests::notice_of;
 
 TEST(Keys, space_arrows_home_and_end_control_playback) {
     Interface ui;

@@ -3,13 +3,14 @@
 
 #include <string>
 
+#include "tests/app/common_steps.h"
 #include "tests/app/interface.h"
 
 namespace {
 
 using app_tests::inputs_of;
 using app_tests::Interface;
-constexpr sim::Time kSettled = 600 * sim::kMillisecond;
+using app_tests::kSettled;
 
 void type_number(Interface& ui, const std::string& text) {
     if (!ImGui::GetIO().WantTextInput) ui.click("number"); // otherwise the field is active and its text is selected

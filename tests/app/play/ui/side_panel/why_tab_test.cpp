@@ -6,11 +6,11 @@
 
 #include "app/play/files/open_document.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
 using app_tests::Interface;
-constexpr sim::Time kMs = sim::kMillisecond;
 
 // B leads term 1 in a partition with only A, and C leads term 2. SET 3 is stored only on A and B.
 Interface partitioned() {

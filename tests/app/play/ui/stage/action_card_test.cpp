@@ -9,11 +9,11 @@
 
 #include "app/framework/ui/style.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
 using app_tests::Interface;
-constexpr sim::Time kMs = sim::kMillisecond;
 
 // The leader has an entry that cannot be committed: a majority is stopped.
 raft::NodeId make_uncommitted_entry(Interface& ui) {

@@ -6,11 +6,11 @@
 #include "app/play/commands/cluster_commands.h"
 #include "render/scene/draw.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
 using app_tests::Interface;
-constexpr sim::Time kMs = sim::kMillisecond;
 
 // Pauses at a time after `from` at which a message from a node is in flight, and returns that message.
 sim::MessageId pause_with_message_in_flight(Interface& ui, sim::Time from = 600 * kMs) {
@@ -22,7 +22,7 @@ sim::MessageId pause_with_message_in_flight(Interface& ui, sim::Time from = 600 
     }
 }
 
-void open_menu(Interface& ui, const render::Target& target) {
+void open_menu_at_rest(Interface& ui, const render::Target& target) {
     while (ui.program().memory().is_animating || (ui.session().is_moving() && !ui.session().playing()))
         ui.run_frames(1);
     ui.click_at(ui.on_stage(target), ImGuiMouseButton_Right);
@@ -32,13 +32,13 @@ TEST(MessageMenu, delays_and_duplicates) {
     Interface ui;
     const sim::MessageId message = pause_with_message_in_flight(ui);
     const sim::Time due = ui.world().network.find(message)->due;
-    open_menu(ui, render::MessageTarget{message});
+    open_menu_at_rest(ui, render::MessageTarget{message});
     ui.click("delay");
     ui.run_frames(10);
     ui.click("delay20");
     EXPECT_EQ(ui.world().network.find(message)->due, due + 20 * kMs);
     const std::size_t before = ui.world().network.in_flight_count();
-    open_menu(ui, render::MessageTarget{message});
+    open_menu_at_rest(ui, render::MessageTarget{message});
     ui.click("copy");
     EXPECT_EQ(ui.world().network.in_flight_count(), before + 1);
     ui.program().apply(app::Undo{});
@@ -53,7 +53,7 @@ TEST(MessageMenu, cannot_duplicate_a_client_request) {
     ui.pause_at(604 * kMs);
     for (const sim::InFlight* in_flight : ui.world().network.in_flight()) {
         if (!std::holds_alternative<raft::ClientRequest>(in_flight->message.body)) continue;
-        open_menu(ui, render::MessageTarget{in_flight->id});
+        open_menu_at_rest(ui, render::MessageTarget{in_flight->id});
         EXPECT_FALSE(ui.enabled("copy"));
         EXPECT_TRUE(ui.enabled("delay"));
         return;
@@ -194,10 +194,10 @@ TEST(MultiSelectionMenu, applies_to_all_selected_nodes) {
     nodes.insert(3);
     ui.program().apply(app::SelectNodes{nodes});
     const auto choose = [&](std::string_view item) {
-        open_menu(ui, render::NodeTarget{1});
+        open_menu_at_rest(ui, render::NodeTarget{1});
         ui.run_frames(10);
         ui.click(item);
-        open_menu(ui, render::NodeTarget{1});
+        open_menu_at_rest(ui, render::NodeTarget{1});
         ui.run_frames(10);
         EXPECT_FALSE(ui.enabled(item)) << item;
         ui.key(ImGuiKey_Escape);
@@ -218,7 +218,7 @@ TEST(MultiSelectionMenu, applies_to_all_selected_nodes) {
     EXPECT_TRUE(both([](const sim::Server& server) { return !server.up; }));
     choose("restart_all");
     EXPECT_TRUE(both([](const sim::Server& server) { return server.up; }));
-    open_menu(ui, render::NodeTarget{1});
+    open_menu_at_rest(ui, render::NodeTarget{1});
     ui.run_frames(10);
     const raft::Term term = ui.world().servers[3].node.current_term;
     ui.choose({"more", "timeout_all"});

@@ -8,6 +8,7 @@
 #include "raft/file/import/trace_json.h"
 #include "render/scene/text_layout.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace message_card_test {
 namespace {
@@ -16,7 +17,6 @@ using app_tests::Interface;
 using render::Verdict;
 using testing::ElementsAre;
 using testing::HasSubstr;
-constexpr sim::Time kMs = sim::kMillisecond;
 
 const render::MessageCard& open_card(Interface& ui) {
     if (ui.program().data().message_card == nullptr) throw std::logic_error("no card is open");

@@ -6,12 +6,14 @@
 #include "app/play/files/open_document.h"
 #include "app/play/text/membership_text.h"
 #include "raft/raftarium/checked_run.h"
+#include "tests/app/common_steps.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
 using app_tests::Interface;
-constexpr sim::Time kMs = sim::kMillisecond;
+using app_tests::notice_of;
 
 // A leads three nodes, and commits an entry.
 file::Scenario three_nodes() {
@@ -33,10 +35,6 @@ void play_for(Interface& ui, sim::Time duration) {
 
 std::string members_of(Interface& ui) {
     return raft::names_of(sim::configuration_of(ui.world()).members);
-}
-
-std::string notice_of(Interface& ui) {
-    return ui.overlays().notice ? ui.overlays().notice->key : std::string();
 }
 
 TEST(StageControls, add_a_server_to_three_and_let_it_join) {

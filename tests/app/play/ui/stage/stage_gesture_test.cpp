@@ -5,12 +5,12 @@
 
 #include "app/play/commands/cluster_commands.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
 using app::LinkState;
 using app_tests::Interface;
-constexpr sim::Time kMs = sim::kMillisecond;
 
 // Holds keys down for its lifetime.
 class HeldKeys {

@@ -4,11 +4,11 @@
 #include <limits>
 
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
 using app_tests::Interface;
-constexpr sim::Time kMs = sim::kMillisecond;
 constexpr double kForever = std::numeric_limits<double>::infinity();
 
 TEST(Stage, click_selects_and_click_on_empty_space_deselects) {

@@ -7,12 +7,12 @@
 #include "app/play/ui/timeline/timeline_mouse.h"
 #include "render/timeline/timeline_scene.h"
 #include "tests/app/interface.h"
+#include "tests/milliseconds.h"
 
 namespace {
 
 using app_tests::Interface;
-using Kind = render::TimelineItem::Kind;
-constexpr sim::Time kMs = sim::kMillisecond;
+using ItemKind = render::TimelineItem::Kind;
 
 // The timeline as drawn in the last frame, with the screen positions of its items.
 class Lanes {
@@ -29,7 +29,7 @@ class Lanes {
             {.filter = view_state.message_filter, .bookmarks = ui.session().bookmarks(), .items = &items_});
     }
 
-    std::size_t count(Kind kind) const {
+    std::size_t count(ItemKind kind) const {
         return static_cast<std::size_t>(std::ranges::count(
             items_, kind, [](const render::TimelineItemArea& item_area) { return item_area.item.kind; }));
     }
@@ -39,7 +39,7 @@ class Lanes {
         render::Point at; // on the screen
     };
     // The last item of this kind that has ended by `ended_by` and whose centre is not covered by another.
-    std::optional<Found> last(Kind kind, sim::Time ended_by = sim::kNever) const {
+    std::optional<Found> last(ItemKind kind, sim::Time ended_by = sim::kNever) const {
         for (auto item_area = items_.rbegin(); item_area != items_.rend(); ++item_area) {
             if (item_area->item.kind != kind || item_area->item.ended > ended_by) continue;
             const render::HitArea& area = item_area->area;
@@ -74,7 +74,7 @@ TEST(Timeline, hovered_arrow_shows_its_outcome_and_causes) {
     Interface ui;
     ui.pause_at(600 * kMs);
     show_range(ui, 300 * kMs, 600 * kMs);
-    const auto arrow = Lanes(ui).last(Kind::Message, 590 * kMs);
+    const auto arrow = Lanes(ui).last(ItemKind::Message, 590 * kMs);
     ASSERT_TRUE(arrow);
     ui.move_to(arrow->at);
     ui.run_frames(40); // until its card appears
@@ -97,7 +97,7 @@ TEST(Timeline, causes_of_an_election_lead_through_votes_to_its_timeout) {
     Interface ui;
     ui.pause_at(400 * kMs);
     show_range(ui, 0, 400 * kMs);
-    const auto mark = Lanes(ui).last(Kind::Mark);
+    const auto mark = Lanes(ui).last(ItemKind::Mark);
     ASSERT_TRUE(mark);
     ui.move_to(mark->at);
     ui.run_frames(40);
@@ -120,9 +120,11 @@ TEST(Timeline, card_of_a_lost_message_gives_the_reason) {
     for (const render::MessageArrow& arrow : ui.program().data().timeline.messages.arrows) {
         if (!arrow.lost || arrow.in_flight || checked) continue;
         app::TimelineCardCache cache;
-        const app::HoveredItem item{
-            0,
-            {.kind = Kind::Message, .at = arrow.sent, .ended = arrow.ended, .target = render::MessageTarget{arrow.id}}};
+        const app::HoveredItem item{0,
+                                    {.kind = ItemKind::Message,
+                                     .at = arrow.sent,
+                                     .ended = arrow.ended,
+                                     .target = render::MessageTarget{arrow.id}}};
         const app::TimelineCard* card = app::timeline_card(cache, ui.session(), item, 0, ui.program().catalog(), "en");
         ASSERT_NE(card, nullptr);
         const auto lost = std::ranges::find(card->lines, "lost at", &app::FactLine::name);
@@ -137,7 +139,7 @@ TEST(Timeline, click_on_an_arrow_goes_to_its_send_time_and_opens_the_message) {
     Interface ui;
     ui.pause_at(600 * kMs);
     show_range(ui, 300 * kMs, 600 * kMs);
-    const auto arrow = Lanes(ui).last(Kind::Message, 590 * kMs);
+    const auto arrow = Lanes(ui).last(ItemKind::Message, 590 * kMs);
     ASSERT_TRUE(arrow);
     ui.click_at(arrow->at);
     EXPECT_EQ(ui.session().now(), arrow->item.at);
@@ -175,10 +177,10 @@ TEST(Timeline, hiding_heartbeats_shows_the_filter_line) {
     Interface ui;
     ui.pause_at(900 * kMs);
     show_range(ui, 500 * kMs, 900 * kMs);
-    EXPECT_GT(Lanes(ui).count(Kind::Message), 0U);
+    EXPECT_GT(Lanes(ui).count(ItemKind::Message), 0U);
     ui.program().apply(app::ShowHeartbeats{false});
     ui.run_frames();
-    EXPECT_EQ(Lanes(ui).count(Kind::Message), 0U);
+    EXPECT_EQ(Lanes(ui).count(ItemKind::Message), 0U);
     EXPECT_TRUE(ui.exists("all_messages"));
 }
 
@@ -211,7 +213,7 @@ TEST(Timeline, drag_ends_where_the_button_is_released) {
 TEST(Timeline, causes_of_a_heartbeat_end_at_its_timer) {
     Interface ui;
     ui.pause_at(5000 * kMs);
-    const auto arrow = Lanes(ui).last(Kind::Message, ui.session().now());
+    const auto arrow = Lanes(ui).last(ItemKind::Message, ui.session().now());
     ASSERT_TRUE(arrow);
     ui.move_to(arrow->at);
     const app::TimelineCard* card = ui.program().data().timeline_card;
@@ -223,7 +225,7 @@ TEST(Timeline, causes_of_a_heartbeat_end_at_its_timer) {
 TEST(Timeline, hovered_item_is_cleared_when_the_run_is_replaced) {
     Interface ui;
     ui.pause_at(5000 * kMs);
-    const auto arrow = Lanes(ui).last(Kind::Message, ui.session().now());
+    const auto arrow = Lanes(ui).last(ItemKind::Message, ui.session().now());
     ASSERT_TRUE(arrow);
     ui.move_to(arrow->at);
     ASSERT_TRUE(ui.program().memory().timeline.hovered);
@@ -285,7 +287,7 @@ TEST(Bookmarks, are_set_and_removed_by_key_and_kept_in_the_file) {
     ui.key(ImGuiKey_B);
     ASSERT_EQ(ui.session().bookmarks().size(), 1U);
     EXPECT_EQ(ui.session().bookmarks().front().at, 600 * kMs);
-    EXPECT_GT(Lanes(ui).count(Kind::Bookmark), 0U);
+    EXPECT_GT(Lanes(ui).count(ItemKind::Bookmark), 0U);
     const file::Scenario saved = ui.session().scenario();
     EXPECT_EQ(std::get<file::Scenario>(file::read_scenario(file::write_scenario(saved))), saved);
     EXPECT_EQ(app::Session(saved).bookmarks(), ui.session().bookmarks());
@@ -297,7 +299,7 @@ TEST(Bookmarks, are_removed_through_their_context_menu) {
     Interface ui;
     ui.pause_at(900 * kMs);
     ui.key(ImGuiKey_B);
-    const auto mark = Lanes(ui).last(Kind::Bookmark);
+    const auto mark = Lanes(ui).last(ItemKind::Bookmark);
     ASSERT_TRUE(mark);
     ui.click_at(mark->at, ImGuiMouseButton_Right);
     ui.run_frames(10);
