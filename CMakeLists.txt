@@ -43,7 +43,7 @@ if(CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
   set(launcher ${CCACHE})
   if(NOT CMAKE_BUILD_TYPE STREQUAL Debug)
     set(launcher ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} ${CCACHE})
-    add_compile_options(-fdebug-prefix-map=${PROJECT_SOURCE_DIR}=.)
+    add_compile_options(-ffile-prefix-map=${PROJECT_SOURCE_DIR}=. -fdebug-prefix-map=${PROJECT_SOURCE_DIR}=.)
   endif()
   set(CMAKE_C_COMPILER_LAUNCHER ${launcher})
   set(CMAKE_CXX_COMPILER_LAUNCHER ${launcher})
@@ -67,7 +67,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   # g++ 12 gives false warnings where std::variant, std::optional and std::string are inlined.
   target_compile_options(raftarium_options INTERFACE
     -Wno-maybe-uninitialized -Wno-restrict -Wno-stringop-overflow -Wno-array-bounds -Wno-dangling-pointer
-    -Wno-subobject-linkage) # it takes the sources in a group for headers
+    -Wno-subobject-linkage) # it takes the sources of a unity build for headers
 endif()
 
 # raftarium_library(NAME SOURCES files… LINKS targets… [FAST files…]): a static library.
@@ -105,7 +105,7 @@ elseif(NOT EMSCRIPTEN)
   add_subdirectory(bench)
   add_subdirectory(packaging)
 endif()
-raftarium_group_sources()
 if(NOT CMAKE_CROSSCOMPILING)
-  add_subdirectory(bench/training) # it needs the groups
+  add_subdirectory(bench/training)
+  include(cmake/editors.cmake)
 endif()

@@ -30,7 +30,7 @@ endif()
 list(TRANSFORM model PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
 list(TRANSFORM ui PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
 
-# These are not compiled in groups, because the macros of a system's headers would reach the other sources.
+# These are not part of the unity build, because the macros of a system's headers would reach the other sources.
 add_library(app_os STATIC system/os/atomic_file.cpp ${os})
 target_link_libraries(app_os PUBLIC raftarium_options ${RAFTARIUM_FMT_TARGET})
 if(WIN32)
@@ -39,12 +39,15 @@ if(WIN32)
 elseif(APPLE)
   target_link_libraries(app_os PRIVATE iconv)
 endif()
+list(APPEND RAFTARIUM_PRECOMPILED_HEADERS <filesystem> <raft/history/run.h> <render/scene/view.h>)
 raftarium_library(app_model SOURCES ${model}
   LINKS app_os render_scene raft_practice raft_lab raft_raftarium minizip nlohmann_json::nlohmann_json ${RAFTARIUM_FMT_TARGET}
   FAST framework/text/languages.cpp # every start reads all texts
     # These read all events of a moment, and a resumed node may have 100,000.
     play/panel_data/event_stories.cpp play/text/action_caption.cpp play/text/event_list_text.cpp play/text/stop_caption.cpp)
 raftarium_library(app_ui SOURCES ${ui} LINKS app_model render_paint)
+raftarium_unity_group(framework system framework) # so that an edit of a feature compiles none of them
+raftarium_unity_group(play play)
 raftarium_keep_small(app_model app_ui)
 target_compile_definitions(app_model PUBLIC RAFTARIUM_VERSION="${PROJECT_VERSION}")
 

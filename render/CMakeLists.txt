@@ -3,6 +3,7 @@ file(GLOB_RECURSE scene CONFIGURE_DEPENDS *.cpp)
 list(FILTER scene EXCLUDE REGEX "/render/paint/")
 file(GLOB_RECURSE paint CONFIGURE_DEPENDS paint/*.cpp)
 
+list(APPEND RAFTARIUM_PRECOMPILED_HEADERS <raft/sim/world.h>)
 raftarium_library(render_scene SOURCES ${scene} LINKS raft_history font_metrics)
 if(TARGET stb)
   list(FILTER paint EXCLUDE REGEX "/paint/png\\.cpp$")

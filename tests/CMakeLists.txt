@@ -20,7 +20,7 @@ function(raftarium_tests folder)
   add_library(${folder}_test_objects OBJECT)
   raftarium_sources(${folder}_test_objects ${sources})
   target_link_libraries(${folder}_test_objects PUBLIC ${ARGN} source_folder GTest::gmock GTest::gtest_main)
-  # Groups and ccache name a source relative to the build folder. A failure names it relative to the repository.
+  # ccache names a single source relative to the build folder. A failure names it relative to the repository.
   target_compile_options(${folder}_test_objects PRIVATE -fmacro-prefix-map=../tests/=tests/)
   raftarium_executable(${folder}_tests ${folder}_test_objects)
   # With a sanitizer a process takes long to start, so each runs many tests.
@@ -48,6 +48,7 @@ raftarium_sources(picture_checks ${picture})
 target_link_libraries(picture_checks PUBLIC render_scene GTest::gtest)
 raftarium_keep_fast(picture_checks)
 
+list(APPEND RAFTARIUM_PRECOMPILED_HEADERS <gmock/gmock.h>)
 raftarium_tests(fonts fonts imgui)
 raftarium_tests(core raft_step_check)
 raftarium_tests(sim raft_history)
@@ -65,6 +66,8 @@ if(SD_BUS_INCLUDE)
   set(desktop_stand_in systemd)
 endif()
 raftarium_tests(app picture_checks heap_size app_platform app_cli ${desktop_stand_in})
+raftarium_unity_group(play app/play)
+raftarium_unity_group(statements app/statements)
 add_dependencies(app_tests raftarium) # which one of them starts
 raftarium_tests(compatibility app_ui)
 
@@ -103,7 +106,7 @@ if(CLANG_TIDY)
 endif()
 
 add_custom_target(source_tests)
-foreach(check groups includes length selection texts)
+foreach(check includes length selection texts)
   add_test(NAME source.${check} COMMAND ${RAFTARIUM_PYTHON} source_checks/check_${check}.py ${PROJECT_SOURCE_DIR}
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
 endforeach()

@@ -31,11 +31,16 @@ add_custom_command(OUTPUT ${profile} DEPENDS engine_training
   VERBATIM)
 add_custom_target(engine_profile DEPENDS ${profile})
 
-# A profile names a local function by its file, so both copies are compiled from the same groups of sources.
+# A profile names a local function by its file. So both copies have units of the same names, and their folders are left out.
+set(without_folders "SHELL:-mllvm -static-func-full-module-prefix=false")
+target_compile_options(engine_training PRIVATE ${without_folders})
+set_target_properties(engine_training PROPERTIES UNITY_BUILD ${RAFTARIUM_UNITY_BUILD} UNITY_BUILD_MODE GROUP)
 foreach(library raft_core raft_step_check raft_sim raft_check)
   get_target_property(sources ${library} SOURCES)
   target_sources(engine_training PRIVATE ${sources})
-  set_source_files_properties(${sources} TARGET_DIRECTORY ${library} PROPERTIES OBJECT_DEPENDS ${profile})
-  target_compile_options(${library} PRIVATE -fprofile-use=${profile})
+  set_source_files_properties(${sources} PROPERTIES UNITY_GROUP ${library})
+  set(unit ${PROJECT_BINARY_DIR}/raft/CMakeFiles/${library}.dir/Unity/unity_${library}_cxx.cxx)
+  set_source_files_properties(${sources} ${unit} TARGET_DIRECTORY ${library} PROPERTIES OBJECT_DEPENDS ${profile})
+  target_compile_options(${library} PRIVATE -fprofile-use=${profile} ${without_folders})
   add_dependencies(${library} engine_profile)
 endforeach()

@@ -1,7 +1,9 @@
 """check_code.py BUILD [FILE…]: runs clang-tidy on all sources of this repository that BUILD compiles, or only on these files.
 
-clang-tidy spends most of its time on headers, so it reads sources in groups (cmake/group_sources.py), and does not match
-system headers (tidy_plugin.cpp). A file that has passed is checked again only if something that clang-tidy reads has changed.
+g++ checks the syntax of the tests too, because no other stage of CI gives them to it.
+
+Both spend most of their time on headers, so they read the units of the unity build, and clang-tidy does not match system headers
+(tidy_plugin.cpp). A file that has passed is checked again only if something that they read has changed.
 """
 
 import concurrent.futures
@@ -36,8 +38,19 @@ def compile_flags(entry):
     return flags
 
 
+def join_unit(build, unit):
+    """Copies the sources that a unit includes into one file, and returns its path. Some checks look only at the main file."""
+    sources = re.findall(r'^#include "(.*)"', unit.read_text(encoding="utf-8"), re.MULTILINE)
+    joined = unit.with_suffix(".joined.cpp")
+    with joined.open("w", encoding="utf-8") as out:
+        for source in sources:
+            print(f'#line 1 "{os.path.relpath(os.path.realpath(source), build)}"', file=out)
+            print(pathlib.Path(source).read_text(encoding="utf-8"), file=out)
+    return str(joined)
+
+
 def places_in(build, path):
-    """For each line of a group the place in the source that it comes from, and the sources."""
+    """For each line of a joined unit the place in the source that it comes from, and the sources."""
     places, sources = [], [str(path)]
     file, line = path, 1
     for text in pathlib.Path(path).read_text(encoding="utf-8").splitlines():
@@ -59,19 +72,25 @@ def fingerprint(path, flags):
     if listing.returncode != 0:
         return None
     included = shlex.split(listing.stdout.replace("\\\n", " "))[1:]
-    tools = [shutil.which("clang-tidy"), __file__, ROOT / "tests/source_checks/tidy_plugin.cpp"]
+    tools = [shutil.which("clang-tidy"), shutil.which("g++"), __file__, ROOT / "tests/source_checks/tidy_plugin.cpp"]
     settings = [file for folder in pathlib.Path(path).parents if (file := folder / ".clang-tidy").exists()]
     parts = [*flags, *included, *map(digest_of, [*tools, *settings, *included])]
     return hashlib.sha256("\n".join(parts).replace(str(ROOT), "").encode()).hexdigest()
 
 
 def check(build, path, flags):
-    """What clang-tidy says of a file; empty if all is well."""
+    """What clang-tidy or g++ says of a file; empty if all is well."""
     before = fingerprint(path, flags)
     if before and (PASSED / before).exists():
         return ""
     places, sources = places_in(build, path)
-    checks = [f"--checks={NOT_IN_TESTS}"] if ROOT / "tests" in pathlib.Path(sources[-1]).parents else []
+    is_test = ROOT / "tests" in pathlib.Path(sources[-1]).parents
+    if is_test:
+        gcc = subprocess.run(["g++", "-fsyntax-only", "-Wno-subobject-linkage", *flags, path],
+                             cwd=build, capture_output=True, text=True, check=False)
+        if gcc.returncode != 0:
+            return gcc.stderr or f"{path}: g++ failed\n"
+    checks = [f"--checks={NOT_IN_TESTS}"] if is_test else []
     result = subprocess.run(["clang-tidy", "--quiet", f"--load={build}/tests/libtidy_plugin.so", *checks, path, "--", *flags],
                             stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True, check=False)
     if result.returncode == 0:
@@ -89,7 +108,10 @@ def main():
     work = {}
     for entry in json.loads((build / "compile_commands.json").read_text(encoding="utf-8")):
         path = os.path.realpath(entry["file"])
-        if build / "groups" in pathlib.Path(path).parents:
+        if "/sources_for_editors.dir/" in entry["command"]:
+            continue
+        if pathlib.Path(path).parent.name == "Unity" and build / "third_party" not in pathlib.Path(path).parents:
+            path = join_unit(build, pathlib.Path(path))
             sources = places_in(build, path)[1]
         elif ROOT in pathlib.Path(path).parents and not {build, ROOT / "third_party", ROOT / ".cache"} & {*pathlib.Path(path).parents}:
             sources = [path]
