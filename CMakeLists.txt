@@ -8,6 +8,10 @@ if(RAFTARIUM_LIBRARY_ONLY OR NOT PROJECT_IS_TOP_LEVEL)
   return()
 endif()
 
+if(MSVC)
+  message(FATAL_ERROR "MSVC can build only the library: add -DRAFTARIUM_LIBRARY_ONLY=ON. For the program, see docs/build.md.")
+endif()
+
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)

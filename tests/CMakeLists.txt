@@ -106,7 +106,7 @@ if(CLANG_TIDY)
 endif()
 
 add_custom_target(source_tests)
-foreach(check includes length selection texts)
+foreach(check includes length selection setup texts)
   add_test(NAME source.${check} COMMAND ${RAFTARIUM_PYTHON} source_checks/check_${check}.py ${PROJECT_SOURCE_DIR}
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
 endforeach()

@@ -9,8 +9,8 @@
 namespace app_tests {
 
 inline constexpr sim::Time kSettled = 600 * kMs; // there is a leader by then
-inline constexpr float kTouchSize = 44; // WCAG 2.2, 2.5.5
-inline constexpr float kEdgeTolerance = 1.5F; // pixels, for rounding
+inline constexpr float kTouchSize = 44;          // WCAG 2.2, 2.5.5
+inline constexpr float kEdgeTolerance = 1.5F;    // the anti-aliased edge of a line may extend this far outside
 
 inline const render::Catalog& english() {
     return languages().get("en").catalog;

@@ -1,0 +1,97 @@
+#!/usr/bin/env python3
+"""check_setup.py ROOT: checks what `./dev build` does on systems that lack a tool, a package or the right to install.
+
+A copy of the script runs with a PATH of basic commands and stand-ins, so it installs and builds nothing.
+"""
+import pathlib
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+
+ROOT = pathlib.Path(sys.argv.pop(1))
+BASIC_COMMANDS = "bash cat comm dirname env getconf grep mktemp rm sed sort".split()
+
+
+class Setup(unittest.TestCase):
+    def setUp(self):
+        """Begins with a user without sudo who has CMake, make, g++ and the required packages."""
+        self.folder = pathlib.Path(tempfile.mkdtemp())
+        self.addCleanup(shutil.rmtree, self.folder)
+        self.bin = self.folder / "bin"
+        self.bin.mkdir()
+        shutil.copy(ROOT / "dev", self.folder)
+        shutil.copytree(ROOT / "third_party", self.folder / "third_party")
+        for name in BASIC_COMMANDS:
+            (self.bin / name).symlink_to(shutil.which(name))
+        for name in ("g++", "make", "apt-get"):
+            self.provide(name)
+        self.provide("cmake", "[[ $1 != --version ]] || echo cmake version 3.25.1")
+        self.provide("id", "echo 1000")
+        self.provide("dpkg-query", "sed 's/ *#.*//; s/$/ installed/' third_party/packages.txt")
+
+    def provide(self, name, script=""):
+        path = self.bin / name
+        path.write_text(f'#!{self.bin}/bash\necho "{name} $*" >>calls\n{script}\n', encoding="utf-8")
+        path.chmod(0o755)
+
+    def run_dev(self, **variables):
+        result = subprocess.run([self.bin / "bash", "dev", "build"], cwd=self.folder, text=True, capture_output=True,
+                                env={"PATH": str(self.bin), **variables}, check=False)
+        return result, (self.folder / "calls").read_text(encoding="utf-8")
+
+    def expect_build(self, **variables):
+        result, calls = self.run_dev(**variables)
+        self.assertEqual(result.returncode, 0, result.stderr)
+        self.assertIn("cmake --build", calls)
+        return calls
+
+    def expect_refusal(self, pattern):
+        result, calls = self.run_dev()
+        self.assertEqual(result.returncode, 1)
+        self.assertRegex(result.stderr, rf"\Adev: .*{pattern}.*\n\Z")
+        self.assertNotRegex(calls, "apt-get|--preset|--build")
+
+    def test_builds_without_optional_tools(self):
+        self.assertIn("-G Unix Makefiles -DCMAKE_CXX_COMPILER=g++ -DCMAKE_C_COMPILER=gcc", self.expect_build())
+
+    def test_builds_if_sudo_refuses(self):
+        self.provide("sudo", "exit 1")
+        self.assertNotRegex(self.expect_build(), "apt-get|sudo (?!-n)")
+
+    def test_builds_without_dpkg(self):
+        (self.bin / "dpkg-query").unlink()
+        (self.bin / "apt-get").unlink()
+        self.expect_build()
+
+    def test_uses_clang_only_if_it_links(self):
+        self.provide("clang++")
+        self.assertNotIn("COMPILER=g++", self.expect_build())
+        self.provide("clang++", "exit 1")
+        self.assertIn("COMPILER=g++", self.expect_build())
+
+    def test_installs_unless_that_is_switched_off(self):
+        self.provide("id", "echo 0")
+        self.provide("dpkg-query")
+        self.assertNotIn("apt-get", self.expect_build(RAFTARIUM_INSTALL="0"))
+        self.assertRegex(self.expect_build(), "(?s)install .* libfmt-dev .*install .* ccache")
+
+    def test_refuses_an_old_cmake_before_it_installs(self):
+        self.provide("id", "echo 0")
+        self.provide("cmake", "echo cmake version 3.22.1")
+        self.expect_refusal("CMake 3.22.1, expected 3.25")
+        (self.bin / "cmake").unlink()
+        self.provide("apt-cache", "echo '  Candidate: 3.22.1-1ubuntu1'")
+        self.expect_refusal("expected 3.25")
+
+    def test_refuses_without_a_compiler(self):
+        self.provide("g++", "exit 1")
+        self.expect_refusal(r"install g\+\+ 12")
+
+    def test_names_the_libraries_that_it_may_not_install(self):
+        self.provide("dpkg-query")
+        self.expect_refusal("apt-get install .* libfmt-dev")
+
+
+unittest.main()
