@@ -160,7 +160,7 @@ class Program {
     void continue_last_run();
     void continue_earlier_run(const std::string& path);
     void continue_run(const file::Scenario& saved);
-    void paste_run();
+    void paste();
     void open_pasted_text(std::string_view text);
     void open_link(std::string_view text);
     bool is_shipped_file(const std::string& path) const;

@@ -43,7 +43,7 @@ void Program::handle(const FileAction& action) {
                    },
                    [&](const ShareText& file) { share_({.run = file.text}); },
                    [&](const OpenPastedText& pasted) { open_pasted_text(pasted.text); },
-                   [&](Paste) { paste_run(); },
+                   [&](Paste) { paste(); },
                    [&](const ExportPicture& picture) { export_picture(picture); },
                    [&](const FileDialogAnswer& answer) { on_dialog_answer(answer); },
                },
@@ -290,7 +290,7 @@ void Program::add_recent_file(const std::string& path) {
     if (const auto problem = recent_files_.add(path)) show_error(overlays_, "error.settings", problem->message);
 }
 
-void Program::paste_run() {
+void Program::paste() {
     if (open_clipboard_ && open_clipboard_()) return;
     const char* const pasted = ImGui::GetClipboardText();
     const std::string_view text = pasted == nullptr ? "" : pasted;
