@@ -188,7 +188,7 @@ struct CollectClaims {
 } // namespace
 
 Claim make_claim(std::size_t kind_index, const ClaimParts& parts) {
-    static_assert(std::variant_size_v<Claim> == 13, "a new claim needs a case here");
+    static_assert(kClaimNames.size() == 13, "a new claim needs a case here");
     switch (kind_index) {
         case 0: return Committed{parts.node, parts.index};
         case 1: return KnowsCommitted{parts.node, parts.index};
