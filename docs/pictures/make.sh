@@ -197,7 +197,7 @@ picture_message() {
 }
 
 picture_slides() {
-    "$program" shot "$story" --at 2315 --present --size "${width}x$height" --out "$work/shot.png"
+    "$program" shot "$story" --at 1462 --present --size "${width}x$height" --out "$work/shot.png"
     compress "$work/shot.png"
 }
 
