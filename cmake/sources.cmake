@@ -14,6 +14,7 @@ function(raftarium_sources target)
   if(RAFTARIUM_UNITY_BUILD)
     set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
     set_source_files_properties(${ARGN} PROPERTIES UNITY_GROUP ${target})
+    set_property(GLOBAL APPEND PROPERTY RAFTARIUM_UNITY_TARGETS ${target}) # for shared_headers.cmake
   else()
     target_precompile_headers(${target} PRIVATE ${RAFTARIUM_PRECOMPILED_HEADERS})
   endif()

@@ -1,0 +1,41 @@
+# Most units of a unity build read the same large headers, so raft_history and the targets that link it share precompiled ones.
+# ccache cannot reuse these units in another checkout, which is why the presets of CI disable precompiled headers.
+if(NOT RAFTARIUM_UNITY_BUILD OR NOT CMAKE_BUILD_TYPE STREQUAL Develop OR CMAKE_DISABLE_PRECOMPILE_HEADERS)
+  return()
+endif()
+
+# raftarium_headers(NAME HEADERS…): a target that only precompiles these headers.
+function(raftarium_headers name)
+  file(CONFIGURE OUTPUT empty.cpp CONTENT "")
+  add_library(${name} OBJECT EXCLUDE_FROM_ALL ${PROJECT_BINARY_DIR}/empty.cpp)
+  target_link_libraries(${name} PRIVATE raftarium_options)
+  target_precompile_headers(${name} PRIVATE ${ARGN})
+  # The result names this checkout's files, so it must not come from the cache.
+  set_target_properties(${name} PROPERTIES CXX_COMPILER_LAUNCHER "")
+  # Without times in it, the cache still finds the units after git has restored a header.
+  target_compile_options(${name} PRIVATE "$<$<CXX_COMPILER_ID:Clang,AppleClang>:SHELL:-Xclang -fno-pch-timestamp>")
+endfunction()
+
+set(engine_headers ${RAFTARIUM_PRECOMPILED_HEADERS} <cmath> <filesystem> <sstream> <raft/history/run.h>)
+raftarium_headers(engine_headers ${engine_headers})
+raftarium_headers(fast_engine_headers ${engine_headers})
+raftarium_keep_fast(fast_engine_headers)
+raftarium_headers(app_headers ${engine_headers} <nlohmann/json.hpp> <raft/lesson/compile.h> <render/figures/picture.h>
+  <app/framework/feature.h> <app/framework/workspace.h>)
+target_link_libraries(app_headers PRIVATE nlohmann_json::nlohmann_json)
+
+get_property(targets GLOBAL PROPERTY RAFTARIUM_UNITY_TARGETS)
+foreach(target ${targets})
+  set(layers ${target})
+  raftarium_append_linked(${target} layers)
+  get_target_property(is_fast ${target} RAFTARIUM_IS_FAST)
+  if(NOT raft_history IN_LIST layers)
+    continue()
+  elseif(is_fast)
+    target_precompile_headers(${target} REUSE_FROM fast_engine_headers)
+  elseif(app_model IN_LIST layers)
+    target_precompile_headers(${target} REUSE_FROM app_headers)
+  else()
+    target_precompile_headers(${target} REUSE_FROM engine_headers)
+  endif()
+endforeach()
