@@ -77,6 +77,13 @@ class Setup(unittest.TestCase):
         self.assertNotIn("apt-get", self.expect_build(RAFTARIUM_INSTALL="0"))
         self.assertRegex(self.expect_build(), "(?s)install .* libfmt-dev .*install .* ccache")
 
+    def test_updates_the_package_lists_once(self):
+        self.provide("id", "echo 0")
+        self.provide("dpkg-query")
+        calls = self.expect_build()
+        self.assertGreater(calls.count(" install "), 1)
+        self.assertEqual(calls.count(" update\n"), 1)
+
     def test_refuses_an_old_cmake_before_it_installs(self):
         self.provide("id", "echo 0")
         self.provide("cmake", "echo cmake version 3.22.1")
