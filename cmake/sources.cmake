@@ -7,6 +7,7 @@ endif()
 
 # A folder appends the headers that most of its sources include and that an edit there does not change.
 set(RAFTARIUM_PRECOMPILED_HEADERS <algorithm> <functional> <map> <memory> <optional> <set> <span> <string> <variant> <vector>)
+set(CMAKE_PCH_PROLOGUE "") # CMake's own would make them system headers, which get no warnings
 
 # raftarium_sources(TARGET FILES…): adds the sources. In a unity build they form one unit, so their private names must differ.
 function(raftarium_sources target)
