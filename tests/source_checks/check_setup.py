@@ -3,6 +3,7 @@
 
 A copy of the script runs with a PATH of basic commands and stand-ins, so it installs and builds nothing.
 """
+import os
 import pathlib
 import shutil
 import subprocess
@@ -83,6 +84,22 @@ class Setup(unittest.TestCase):
         calls = self.expect_build()
         self.assertGreater(calls.count(" install "), 1)
         self.assertEqual(calls.count(" update\n"), 1)
+
+    @unittest.skipUnless(shutil.which("clang++"), "only clang++ refuses a stale precompiled header")
+    def test_removes_a_precompiled_header_only_after_its_source_was_upgraded(self):
+        compiler = shutil.which("clang++")
+        self.provide("clang++", f'[[ $1 != -cc1 ]] || exec "{compiler}" "$@"')
+        source = self.folder / "library.h"
+        source.write_text("int old_name();\n", encoding="utf-8")
+        precompiled = self.folder / "build/CMakeFiles/headers.dir/cmake_pch.hxx.pch"
+        precompiled.parent.mkdir(parents=True)
+        subprocess.run([compiler, "-std=c++20", "-x", "c++-header", source, "-o", precompiled], check=True)
+        self.expect_build()
+        self.assertTrue(precompiled.exists())
+        source.write_text("int another_name();\n", encoding="utf-8")
+        os.utime(source, (0, 0))
+        self.expect_build()
+        self.assertFalse(precompiled.exists())
 
     def test_refuses_an_old_cmake_before_it_installs(self):
         self.provide("id", "echo 0")
