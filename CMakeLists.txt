@@ -43,7 +43,9 @@ endif()
 
 # ccache serves a checkout in another folder if no path of this one reaches an object. A debugger needs these paths.
 find_program(CCACHE ccache)
-if(CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
+if(CMAKE_CXX_COMPILER_LAUNCHER)
+  set(RAFTARIUM_USER_HAS_LAUNCHER ON)
+elseif(CCACHE)
   set(launcher ${CCACHE})
   if(NOT CMAKE_BUILD_TYPE STREQUAL Debug)
     # Without this "sloppiness", ccache keeps nothing that uses a precompiled header.

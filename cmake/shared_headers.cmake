@@ -3,6 +3,10 @@
 if(NOT RAFTARIUM_UNITY_BUILD OR NOT CMAKE_BUILD_TYPE STREQUAL Develop OR CMAKE_DISABLE_PRECOMPILE_HEADERS)
   return()
 endif()
+# By default a cache keeps no unit that uses a precompiled header, and we can change that only for a launcher that we chose.
+if(RAFTARIUM_USER_HAS_LAUNCHER)
+  return()
+endif()
 
 # raftarium_headers(NAME HEADERS…): a target that only precompiles these headers. g++ rejects the result if one of them
 # mentions a macro that only its user defines, such as FMT_SHARED.
