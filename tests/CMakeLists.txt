@@ -110,6 +110,5 @@ foreach(check includes length selection setup texts)
   add_test(NAME source.${check} COMMAND ${RAFTARIUM_PYTHON} source_checks/check_${check}.py ${PROJECT_SOURCE_DIR}
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
 endforeach()
-add_test(NAME source.launcher COMMAND ${RAFTARIUM_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/source_checks/check_launcher.py
-  ${CMAKE_COMMAND} -S ${PROJECT_SOURCE_DIR} -G ${CMAKE_GENERATOR} -DCMAKE_C_COMPILER=${CMAKE_C_COMPILER}
-  -DCMAKE_CXX_COMPILER=${CMAKE_CXX_COMPILER} "-DCMAKE_PREFIX_PATH=${CMAKE_PREFIX_PATH}" -DRAFTARIUM_PYTHON=${RAFTARIUM_PYTHON})
+add_test(NAME source.launcher COMMAND ${RAFTARIUM_PYTHON} source_checks/check_launcher.py ${PROJECT_BINARY_DIR}
+  WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})

@@ -1,24 +1,33 @@
 #!/usr/bin/env python3
-"""check_launcher.py CMAKE OPTION…: checks that a user's own compiler cache can keep every unit of the default build.
+"""check_launcher.py BUILD_FOLDER: checks that a user's own compiler cache can keep every unit of the default build.
 
-A cache skips the units that use precompiled headers. This configures the project with the given command, and compiles nothing.
+By default, a cache skips the units that use precompiled headers. This configures the project again in a temporary
+folder, with the tools and libraries of BUILD_FOLDER, and compiles nothing.
 """
 import os
 import pathlib
+import re
 import subprocess
 import sys
 import tempfile
 import unittest
 
-CONFIGURE = sys.argv[1:]
+CACHE = pathlib.Path(sys.argv.pop(1), "CMakeCache.txt").read_text(encoding="utf-8")
+ENTRIES = re.findall(r"^(\w[^:\n]*):(\w+)=(.*)$", CACHE, re.MULTILINE)  # name, type and value
+VALUES = {name: value for name, _, value in ENTRIES}
+# These get their defaults, so that the preset and the settings of the user who runs the test do not decide its result.
+RESET = re.compile(r"CMAKE_(BUILD_TYPE|DISABLE_PRECOMPILE_HEADERS|\w+_COMPILER_LAUNCHER)"
+                   r"|RAFTARIUM_(UNITY_BUILD|GROUP_LINES|PGO)")
 
 
 def uses_precompiled_headers(*options, **variables):
-    # The settings of the user who runs the test must not decide its result.
-    environment = {name: value for name, value in os.environ.items() if not name.endswith("_COMPILER_LAUNCHER")}
+    inherited = [f"-D{name}:{kind}={value}" for name, kind, value in ENTRIES
+                 if kind not in ("INTERNAL", "STATIC") and not RESET.fullmatch(name)]
+    environment = {name: value for name, value in os.environ.items() if not RESET.fullmatch(name)}
     with tempfile.TemporaryDirectory() as folder:
-        subprocess.run([*CONFIGURE, "-B", folder, "-DCMAKE_BUILD_TYPE=Develop", "-DBUILD_TESTING=OFF", *options],
-                       env={**environment, **variables}, stdout=subprocess.DEVNULL, check=True)
+        command = [VALUES["CMAKE_COMMAND"], "-S", VALUES["CMAKE_HOME_DIRECTORY"], "-B", folder,
+                   "-G", VALUES["CMAKE_GENERATOR"], "--no-warn-unused-cli", *inherited, "-DBUILD_TESTING=OFF", *options]
+        subprocess.run(command, env={**environment, **variables}, stdout=subprocess.DEVNULL, check=True)
         return "cmake_pch" in pathlib.Path(folder, "compile_commands.json").read_text(encoding="utf-8")
 
 
@@ -33,4 +42,4 @@ class Launcher(unittest.TestCase):
         self.assertFalse(uses_precompiled_headers(CMAKE_CXX_COMPILER_LAUNCHER="env"))
 
 
-unittest.main(argv=sys.argv[:1])
+unittest.main()
