@@ -67,7 +67,7 @@ class Display {
   public:
     explicit Display(const std::filesystem::path& folder)
         : number_file_(folder / "display"),
-          server_(fmt::format("Xvfb -screen 0 1600x1000x24 -fbdir '{}' -displayfd 3 3>'{}' 2>/dev/null",
+          server_(fmt::format("Xvfb -screen 0 1600x1000x24 -noreset -fbdir '{}' -displayfd 3 3>'{}' 2>/dev/null",
                               folder.string(), number_file_.string())) {}
 
     // Waits until the server is ready, and returns a name such as ":7". Returns "" if the server does not start.
