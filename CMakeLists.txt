@@ -95,6 +95,7 @@ function(raftarium_library name)
   raftarium_sources(${name} ${LIBRARY_SOURCES})
 endfunction()
 
+include(cmake/find_system_package.cmake)
 include(cmake/optimisation.cmake)
 include(cmake/sources.cmake)
 set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON) # installing needs no tests and no benchmarks

@@ -14,6 +14,7 @@ if(WIN32)
   set(desktop_os windows_desktop)
 else()
   file(GLOB os CONFIGURE_DEPENDS system/os/posix*.cpp)
+  list(FILTER os EXCLUDE REGEX "/posix_code_pages\\.cpp$")
   if(APPLE)
     set(desktop_os posix_process macos_graphics no_portal)
   elseif(SD_BUS_INCLUDE)
@@ -25,7 +26,6 @@ endif()
 list(TRANSFORM desktop_os REPLACE ".+" "platform/desktop/os/\\0.cpp")
 if(EMSCRIPTEN)
   list(FILTER model EXCLUDE REGEX "^system/base64_zlib\\.cpp$") # the browser's own: platform/web/packed.cpp
-  list(FILTER os EXCLUDE REGEX "/posix_code_pages\\.cpp$") # the browser's own: platform/web/script.cpp
 endif()
 list(TRANSFORM model PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
 list(TRANSFORM ui PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
@@ -36,8 +36,11 @@ target_link_libraries(app_os PUBLIC raftarium_options ${RAFTARIUM_FMT_TARGET})
 if(WIN32)
   target_link_libraries(app_os PRIVATE raft_core)
   target_link_options(app_os INTERFACE -Wl,--wrap=mbrtowc,--undefined=__wrap_mbrtowc) # system/os/windows_paths.cpp
-elseif(APPLE)
-  target_link_libraries(app_os PRIVATE iconv)
+elseif(NOT EMSCRIPTEN) # the browser has its own code pages: platform/web/script.cpp
+  # This source must not see the include folder of any package, because conda's would hide the system's iconv.h.
+  add_library(app_code_pages STATIC system/os/posix_code_pages.cpp)
+  target_link_libraries(app_code_pages PRIVATE raftarium_options $<$<PLATFORM_ID:Darwin>:iconv>)
+  target_link_libraries(app_os PRIVATE app_code_pages)
 endif()
 list(APPEND RAFTARIUM_PRECOMPILED_HEADERS <filesystem> <raft/history/run.h> <render/scene/view.h>)
 raftarium_library(app_model SOURCES ${model}

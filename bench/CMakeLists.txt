@@ -1,4 +1,4 @@
-find_package(benchmark 1.7 QUIET)
+raftarium_find_package(benchmark 1.7)
 if(NOT benchmark_FOUND)
   message(STATUS "Google Benchmark 1.7 was not found: the benchmarks are left out")
   return()

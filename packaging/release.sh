@@ -2,6 +2,7 @@
 # release.sh: collects the files of a release in release/, and uses those that no test has unpacked yet. `./dev release`
 # builds and tests the programs first, and then calls it on a virtual display.
 set -euo pipefail
+export LC_ALL=C.UTF-8
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 out=$root/release
 version=$("$root/build-release/raftarium" --version | cut -d ' ' -f 2)

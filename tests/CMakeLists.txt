@@ -1,5 +1,5 @@
 # The tests whose names begin with "core." are built by the target core_tests, and so on (select_programs.py).
-find_package(GTest 1.12 REQUIRED)
+raftarium_find_package(GTest 1.12 REQUIRED)
 include(GoogleTest)
 
 # One file alone knows where the source lies: the others are compiled alike wherever it is checked out.
@@ -23,22 +23,21 @@ function(raftarium_tests folder)
   # ccache names a single source relative to the build folder. A failure names it relative to the repository.
   target_compile_options(${folder}_test_objects PRIVATE -fmacro-prefix-map=../tests/=tests/)
   raftarium_executable(${folder}_tests ${folder}_test_objects)
-  # With a sanitizer a process takes long to start, so each runs many tests.
-  if(RAFTARIUM_TEST_SHARDS)
-    math(EXPR last "${RAFTARIUM_TEST_SHARDS} - 1")
-    foreach(shard RANGE ${last})
-      add_test(NAME ${folder}.${shard} COMMAND ${folder}_tests --gtest_brief=1)
-      set_tests_properties(${folder}.${shard} PROPERTIES TIMEOUT 1200
-        ENVIRONMENT "GTEST_TOTAL_SHARDS=${RAFTARIUM_TEST_SHARDS};GTEST_SHARD_INDEX=${shard}")
-    endforeach()
-    return()
-  endif()
   if(APPLE)
-    set(filter TEST_FILTER -RunWindow.*:OpenAddress.*) # they need an X display, xdg-open or /proc
+    set(filter -RunWindow.*:OpenAddress.*) # they need an X display, xdg-open or /proc
+  else()
+    set(filter *)
   endif()
-  # Each test is a ctest of its own, so that both cores have work and a failure has a name.
-  gtest_discover_tests(${folder}_tests TEST_PREFIX ${folder}. DISCOVERY_MODE PRE_TEST ${filter}
-    NO_PRETTY_VALUES PROPERTIES TIMEOUT 600)
+  # Each test is a ctest of its own, so that -R can select it. Programs with sanitizers are slow to list their tests.
+  gtest_discover_tests(${folder}_tests TEST_PREFIX ${folder}. DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60
+    TEST_FILTER ${filter} NO_PRETTY_VALUES PROPERTIES LABELS single)
+  # Most tests take less time than it takes to start their program and to load its fonts and texts. `./dev test`
+  # therefore runs whole programs in shards, which ctest knows only with `-C shards`.
+  foreach(shard RANGE 7)
+    add_test(NAME ${folder}.${shard} CONFIGURATIONS shards COMMAND ${folder}_tests --gtest_brief=1 --gtest_filter=${filter})
+    set_tests_properties(${folder}.${shard} PROPERTIES LABELS shard
+      ENVIRONMENT "GTEST_TOTAL_SHARDS=8;GTEST_SHARD_INDEX=${shard}")
+  endforeach()
 endfunction()
 
 # What holds for every picture, for the tests of pictures with letters that no font has and with those installed.
@@ -106,7 +105,7 @@ if(CLANG_TIDY)
 endif()
 
 add_custom_target(source_tests)
-foreach(check includes length selection setup texts)
+foreach(check includes length packages selection setup texts)
   add_test(NAME source.${check} COMMAND ${RAFTARIUM_PYTHON} source_checks/check_${check}.py ${PROJECT_SOURCE_DIR}
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
 endforeach()

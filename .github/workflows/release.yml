@@ -35,7 +35,7 @@ jobs:
   build:
     needs: address
     runs-on: ubuntu-latest
-    timeout-minutes: 240
+    timeout-minutes: 330
     container:
       image: debian:12
       options: --init --shm-size=2g # the browsers leave orphans, and need more shared memory than Docker's 64 MB
@@ -49,7 +49,7 @@ jobs:
       - name: Check that the tag names this version
         if: github.ref_type == 'tag'
         run: grep -F "project(Raftarium VERSION ${GITHUB_REF_NAME#v} " CMakeLists.txt
-      - uses: mamba-org/setup-micromamba@v2 # for the check with the newest libraries
+      - uses: mamba-org/setup-micromamba@v3 # for the check with the newest libraries
         with:
           init-shell: none
       - run: ./dev release

@@ -52,7 +52,7 @@ bool file_has_bytes(const std::filesystem::path& path, const std::string& bytes)
 }
 
 // Returns whether `merged` lacks a stored value that this version has skipped, or has read as another type. Such a
-// value is damaged, or comes from a newer version.
+// value is damaged, or comes from another version.
 bool drops_unread_value(const nlohmann::json& stored, const nlohmann::json& understood, const nlohmann::json& merged) {
     if (stored.empty() || stored == merged) return false;
     if (std::string_view(stored.type_name()) != understood.type_name()) return true;

@@ -66,7 +66,8 @@ class SharedFile {
     virtual nlohmann::json to_json() const = 0;
     // Replaces the contents, and skips invalid parts.
     virtual void load(const nlohmann::json& root) = 0;
-    // It is called only if both sides have changed. Each version may be damaged in any way.
+    // It is called only if both sides have changed. Each version may be damaged in any way. The result should keep the
+    // stored values that load() skips: if it lacks one, the file is set aside.
     virtual nlohmann::json merge(const JsonVersions& root) const = 0;
 
     nlohmann::json merge_roots(const JsonVersions& root) const;

@@ -1,4 +1,4 @@
-// Includes OpenGL for this platform: OpenGL 3.3 core through glad, or WebGL 2 in a browser.
+// Includes OpenGL for this platform: OpenGL 3.1 or newer through glad, or WebGL 2 in a browser.
 #pragma once
 
 #ifdef __EMSCRIPTEN__
@@ -9,10 +9,13 @@
 
 namespace app {
 
+// Returns the first line of a shader for the current context.
+inline const char* shader_version() {
 #ifdef __EMSCRIPTEN__
-inline constexpr const char* kShaderVersion = "#version 300 es";
+    return "#version 300 es";
 #else
-inline constexpr const char* kShaderVersion = "#version 330";
+    return GLAD_GL_VERSION_3_3 != 0 ? "#version 330" : "#version 140";
 #endif
+}
 
 } // namespace app

@@ -64,7 +64,7 @@ class SeparateImGui {
         io.IniFilename = nullptr;
         io.DisplaySize = {static_cast<float>(width), static_cast<float>(height)};
         io.DeltaTime = 1.0F / 60;
-        ready_ = ImGui_ImplOpenGL3_Init(kShaderVersion);
+        ready_ = ImGui_ImplOpenGL3_Init(shader_version());
         if (ready_) fonts_ = load_fonts();
     }
     SeparateImGui(const SeparateImGui&) = delete;
@@ -149,7 +149,7 @@ std::variant<std::unique_ptr<PixelPainter>, std::string> PixelPainter::create(in
     std::unique_ptr<PixelPainter> painter(new PixelPainter(width, height, background));
     if (!painter->resources_->framebuffer.complete())
         return "OpenGL gives no picture of this size, expected a smaller one";
-    if (!painter->resources_->imgui.ready()) return "OpenGL 3.3 does not start, expected a working driver";
+    if (!painter->resources_->imgui.ready()) return "OpenGL does not start, expected a working driver";
     return painter;
 }
 

@@ -88,34 +88,34 @@ json write_work(const Work& work) {
     return object;
 }
 
-// Copies the task's entry. If `source` has none, removes that of `target`.
-template <class Map>
-void copy_entry(const Map& source, Map& target, const std::string& id) {
-    target.erase(id);
-    if (const auto entry = source.find(id); entry != source.end()) target.insert(*entry);
+// Gives the task's entry in the map `name` its value in `source`, or removes it if `source` has none.
+void copy_entry(const json& source, json& target, const std::string& name, const std::string& id) {
+    const json& entry = member_of(member_of(source, name), id);
+    if (entry != member_of(member_of(target, name), id)) target[name].merge_patch({{id, entry}});
 }
 
+// This works on the JSON, because a Work would lose the values that only an older or a newer version knows.
 json merge_work(const JsonVersions& versions) {
-    json members = merge_members(versions);
-    if (!members.is_object()) return versions.stored;
-    members["ratings"] = merge_maxima(versions.member("ratings"));
-    members["helped"] = merge_string_lists(versions.member("helped"));
-    Work merged = read_work(members);
+    json merged = merge_members(versions);
+    if (!merged.is_object()) return versions.stored;
+    merged["ratings"] = merge_maxima(versions.member("ratings"));
+    merged["helped"] = merge_string_lists(versions.member("helped"));
     const Work own = read_work(versions.own);
     const bool is_homework = !own.digests.empty();
     // Where this window's answer wins, so does everything that describes that answer.
     const JsonVersions answers = versions.member("answers");
     for (const auto& [id, answer] : own.answers) {
         if (!answers.member(id).has_own_change()) continue;
-        copy_entry(own.try_numbers, merged.try_numbers, id);
-        copy_entry(own.scores, merged.scores, id);
-        copy_entry(own.digests, merged.digests, id);
-        if (is_homework) copy_entry(own.finished, merged.finished, id);
+        for (const char* name : {"restarts", "scores", "tasks"})
+            copy_entry(versions.own, merged, name, id);
+        if (is_homework) copy_entry(versions.own, merged, "finished", id);
     }
+    const Work result = read_work(merged);
+    if (result.digests.empty()) return merged;
     // A hand-in is complete only if it was made from all of the merged answers.
-    const auto has_handed_in = [&](const Work& side) { return !side.is_unfinished && side.answers == merged.answers; };
-    merged.is_unfinished = !has_handed_in(own) && !has_handed_in(read_work(versions.stored));
-    return write_work(merged);
+    const auto has_handed_in = [&](const Work& side) { return !side.is_unfinished && side.answers == result.answers; };
+    merged["unfinished"] = !has_handed_in(own) && !has_handed_in(read_work(versions.stored));
+    return merged;
 }
 
 // Different tries have different questions, so their answers must not be mixed.

@@ -19,7 +19,7 @@ struct PictureBytes {
     std::string bytes;
 };
 // The function that renders scenes without a window and encodes them as PNG. The platform layer provides it. It returns
-// the bytes of the file, or a message fragment that says what is missing (such as OpenGL 3.3) and what was expected.
+// the bytes of the file, or a message fragment that says what is missing (such as OpenGL 3.1) and what was expected.
 using PngPainter = std::function<std::variant<PictureBytes, std::string>(
     std::span<const render::Scene> scenes, int width, int height, render::Color background)>;
 

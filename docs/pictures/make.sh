@@ -6,6 +6,7 @@
 # settings, and press keys as a user would. Positions are pixels in a window of 1280×720, so look at the pictures after
 # a change of the layout.
 set -euo pipefail
+export LC_ALL=C.UTF-8 # the program takes its language from the locale
 
 fail() { echo "make.sh: $*" >&2; exit 1; }
 

@@ -11,6 +11,7 @@
 #include "raft/sim/situations.h"
 #include "tests/check/manual_cluster.h"
 #include "tests/check/schedule_helpers.h"
+#include "tests/sweep.h"
 
 namespace check::testing {
 namespace {
@@ -120,7 +121,7 @@ TEST(Violation, refers_to_the_right_step_among_consecutive_steps) {
 class WithoutProgress : public ::testing::TestWithParam<Rule> {};
 
 TEST_P(WithoutProgress, properties_still_hold) {
-    for (std::uint64_t seed = 0; seed < 200; ++seed) {
+    for (std::uint64_t seed = 0; seed < tests::run_count(40, 200); ++seed) {
         const Trial trial = play(random_schedule(seed, {GetParam()}));
         EXPECT_TRUE(trial.violations.empty()) << seed;
         EXPECT_FALSE(trial.step_failure) << seed << ": " << trial.step_failure->error;

@@ -6,6 +6,7 @@
 #include "raft/sim/logs.h"
 #include "tests/milliseconds.h"
 #include "tests/sim/varied_run.h"
+#include "tests/sweep.h"
 
 namespace {
 
@@ -144,7 +145,7 @@ sim::testing::RandomScenario rapid_leader_changes(std::uint64_t seed) {
 // Few runs actually lose an entry that could be lost, but many reach a state in which the threat is visible.
 TEST(Threats, never_appear_for_an_entry_that_had_none) {
     std::size_t early = 0; // entries that no node knew to be committed
-    for (std::uint64_t seed = 1; seed <= sim::testing::run_count(3000) && !HasFailure(); ++seed) {
+    for (std::uint64_t seed = 1; seed <= tests::run_count(300, 3000) && !HasFailure(); ++seed) {
         const sim::testing::RandomScenario scenario = rapid_leader_changes(seed);
         const sim::InputSequence inputs(scenario.inputs);
         sim::Cursor cursor(scenario.config);
@@ -172,7 +173,7 @@ TEST(Threats, never_appear_for_an_entry_that_had_none) {
             }
         }
     }
-    EXPECT_GT(early, 100U);
+    EXPECT_GT(early, tests::by_size(10U, 100U));
 }
 
 TEST(Threats, do_not_exist_for_a_committed_entry) {

@@ -4,7 +4,6 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
-#include <cstdlib>
 #include <map>
 #include <set>
 #include <string>
@@ -14,18 +13,12 @@
 #include "raft/core/state_machine.h"
 #include "tests/check/schedule_helpers.h"
 #include "tests/check/world_invariants.h"
+#include "tests/sweep.h"
 
 namespace check::testing {
 namespace {
 
 constexpr std::uint64_t kShards = 20;
-constexpr std::uint64_t kSchedules = 7'500;
-
-// Sanitizers make every event ten times slower, so RAFTARIUM_SCHEDULES can reduce the number of schedules.
-std::uint64_t schedules_to_play() {
-    const char* value = std::getenv("RAFTARIUM_SCHEDULES");
-    return value != nullptr ? std::strtoull(value, nullptr, 10) : kSchedules;
-}
 
 // No log holds the same request twice in one term (§8): only a later leader appends a retry again.
 void expect_no_entry_twice(const sim::World& world) {
@@ -71,7 +64,7 @@ void expect_state_matches_log(const sim::World& world) {
 class Schedules : public ::testing::TestWithParam<std::uint64_t> {};
 
 TEST_P(Schedules, with_all_rules_are_safe_then_live) {
-    for (std::uint64_t seed = GetParam(); seed < schedules_to_play(); seed += kShards) {
+    for (std::uint64_t seed = GetParam(); seed < tests::run_count(800, 7'500); seed += kShards) {
         SCOPED_TRACE("schedule " + std::to_string(seed));
         const Schedule schedule = random_schedule(seed);
         WorldInvariants invariants(sim::make_world(schedule.config));

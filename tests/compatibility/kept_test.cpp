@@ -1,5 +1,6 @@
 // What the program keeps by itself between two starts is still understood when a later version finds it.
 #include <gtest/gtest.h>
+#include <unistd.h>
 
 #include <nlohmann/json.hpp>
 
@@ -9,6 +10,7 @@
 #include "app/homework/teaching_file.h"
 #include "app/play/files/autosave.h"
 #include "app/play/files/open_document.h"
+#include "app/practice/practice_progress.h"
 #include "app/teach/plan_library.h"
 #include "tests/compatibility/stored.h"
 
@@ -125,6 +127,124 @@ TEST(Stored, a_recording_that_was_broken_off_has_all_inputs_before) {
     const auto broken_off = app::AutosaveFile(kept("last.broken")).load_last();
     ASSERT_TRUE(broken_off);
     EXPECT_EQ(broken_off->inputs, std::get<file::Scenario>(whole).inputs);
+}
+
+// Does further work in a copy of each kept file whose name begins with `name`. The work must be stored, and the file
+// must not be taken for a damaged one. `open` returns the SharedFile, and `work` changes each record of it.
+template <class Open, class Work>
+void expect_work_can_go_on(const std::string& name, Open open, Work work) {
+    const fs::path folder = fs::path(testing::TempDir()) / ("raftarium-kept-" + name + std::to_string(::getpid()));
+    for (const fs::path& path : all_kept(name)) {
+        SCOPED_TRACE(path.string());
+        const fs::path copy = folder / path.filename();
+        fs::create_directory(folder);
+        fs::copy_file(path, copy);
+        auto file = open(copy);
+        work(file);
+        file.sync();
+        EXPECT_FALSE(file.problem());
+        EXPECT_FALSE(file.take_set_aside());
+        EXPECT_NE(json::parse(stored::text_of(copy)), json::parse(stored::text_of(path)));
+        EXPECT_EQ(stored::files(folder), std::vector{copy});
+        fs::remove_all(folder);
+    }
+}
+
+template <class File>
+File open_as(const fs::path& path) {
+    return File(path);
+}
+
+TEST(FurtherWork, every_kind_of_kept_file_has_a_test) {
+    // tests/app/program/user_files_test.cpp continues the recordings, whose names begin with "last".
+    const std::set<std::string> kinds{"last",     "lecture", "lessons",  "plans",
+                                      "practice", "recent",  "settings", "teaching"};
+    for (const fs::path& path : all_kept("")) {
+        const std::string name = path.filename().string();
+        EXPECT_TRUE(kinds.contains(name.substr(0, name.find_first_of(".-")))) << path;
+    }
+}
+
+TEST(FurtherWork, in_settings) {
+    const auto languages = std::get<app::Languages>(app::Languages::load(tests::source_folder() / "assets"));
+    const auto open = [&](const fs::path& path) {
+        const app::Settings saved = app::read_settings(stored::text_of(path), {}, languages);
+        return app::SettingsFile(saved, saved, path);
+    };
+    expect_work_can_go_on("settings", open, [&](app::SettingsFile& file) {
+        const std::vector<app::SettingsAction> changes{
+            app::SwitchLanguage{}, app::SwitchTheme{},     app::TextLarger{},  app::TogglePresenting{},
+            app::TogglePanels{},   app::ToggleTimeline{},  app::RememberTab{}, app::WindowGeometry{},
+            app::ToggleAskFirst{}, app::SetReadingSpeed{}, app::KeepTab{}};
+        for (const app::SettingsAction& change : changes)
+            EXPECT_FALSE(file.apply(change, languages));
+    });
+}
+
+TEST(FurtherWork, in_recent_files) {
+    expect_work_can_go_on("recent", open_as<app::RecentFiles>, [](app::RecentFiles& files) {
+        for (std::size_t number = 0; number < app::kMaxRecentFiles; ++number)
+            EXPECT_FALSE(files.add("/" + std::to_string(number) + ".json"));
+    });
+}
+
+TEST(FurtherWork, in_lessons) {
+    const fs::path assets = tests::source_folder() / "assets";
+    const auto lesson =
+        std::get<lesson::CompiledLesson>(app::open_file((assets / "lessons/walkthrough.json").string()));
+    const auto open = [&](const fs::path& path) { return app::LessonLibrary(assets, path); };
+    expect_work_can_go_on("lessons", open, [&](app::LessonLibrary& library) {
+        const app::LessonProgress before = library.progress();
+        for (const auto& [name, position] : before.positions())
+            library.save_progress(name, lesson, 1);
+        library.save_item("lesson=walkthrough", true);
+    });
+}
+
+TEST(FurtherWork, in_practice) {
+    expect_work_can_go_on("practice", open_as<app::PracticeProgress>, [](app::PracticeProgress& progress) {
+        const json before = json::parse(stored::text_of(progress.path()));
+        for (const auto& [key, stored_work] : before.at("work").items()) {
+            app::Work& work = progress.edit(key);
+            for (auto& [id, answer] : work.answers)
+                answer.emplace_back("yes");
+            for (auto& [id, score] : work.scores)
+                ++score.asked;
+            work.answers["new"] = {"no"};
+            progress.sync();
+            progress.edit(key).answers.clear();
+        }
+        progress.set_homework({"/newest.json"});
+        progress.set_exam({.number = progress.exam().number + 1});
+    });
+}
+
+TEST(FurtherWork, in_drafts) {
+    expect_work_can_go_on("teaching", open_as<app::TeachingFile>, [](app::TeachingFile& file) {
+        for (auto& [key, draft] : file.drafts)
+            draft.title += " again";
+        file.sync();
+        file.drafts.clear();
+        file.challenges.clear();
+        file.lessons.clear();
+    });
+}
+
+TEST(FurtherWork, in_lecture_plans) {
+    expect_work_can_go_on("plans", open_as<app::PlanLibrary>, [](app::PlanLibrary& library) {
+        const std::map<std::string, app::LecturePlan> before = library.plans();
+        for (const auto& [id, plan] : before)
+            library.remove(id);
+    });
+}
+
+TEST(FurtherWork, in_the_last_lecture) {
+    expect_work_can_go_on("lecture", open_as<app::LastLecture>, [](app::LastLecture& lecture) {
+        app::LecturePosition next = lecture.position().value();
+        ++next.item;
+        lecture.store(next, true);
+        lecture.store(std::nullopt, false);
+    });
 }
 
 } // namespace

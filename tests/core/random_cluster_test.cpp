@@ -5,6 +5,7 @@
 #include "raft/core/membership.h"
 #include "tests/core/cluster.h"
 #include "tests/core/node_setup.h"
+#include "tests/sweep.h"
 
 namespace raft::testing {
 namespace {
@@ -113,7 +114,7 @@ void expect_agreement(RandomCluster& simulation) {
 }
 
 TEST(RandomCluster, nodes_agree_with_is_correct_raft) {
-    for (std::uint64_t seed = 0; seed < 300; ++seed) {
+    for (std::uint64_t seed = 0; seed < tests::run_count(60, 300); ++seed) {
         SCOPED_TRACE(seed);
         RandomCluster simulation(seed, {});
         for (int i = 0; i < 20; ++i) {
@@ -129,7 +130,7 @@ class RandomClusterWithoutRule : public ::testing::TestWithParam<RuleInfo> {};
 TEST_P(RandomClusterWithoutRule, one_disabled_rule_causes_no_undefined_behavior) {
     RuleSet disabled;
     disabled.insert(GetParam().rule);
-    for (std::uint64_t seed = 0; seed < 40; ++seed) {
+    for (std::uint64_t seed = 0; seed < tests::run_count(4, 40); ++seed) {
         SCOPED_TRACE(seed);
         RandomCluster(seed, disabled).run(2000);
         if (HasFatalFailure()) return;
@@ -140,13 +141,13 @@ INSTANTIATE_TEST_SUITE_P(Rules, RandomClusterWithoutRule, ::testing::ValuesIn(kS
                          [](const auto& test) { return std::string(test.param.id); });
 
 TEST(RandomCluster, disabling_all_rules_causes_no_undefined_behavior) {
-    for (std::uint64_t seed = 0; seed < 40; ++seed)
+    for (std::uint64_t seed = 0; seed < tests::run_count(10, 40); ++seed)
         RandomCluster(seed, all_rules()).run(2000);
 }
 
 TEST(RandomCluster, disabling_random_rules_causes_no_undefined_behavior) {
     std::mt19937_64 random(1);
-    for (std::uint64_t seed = 0; seed < 300; ++seed) {
+    for (std::uint64_t seed = 0; seed < tests::run_count(60, 300); ++seed) {
         RuleSet disabled;
         for (const RuleInfo& rule : kSwitchableRules) {
             if (random() % 4 == 0) disabled.insert(rule.rule);

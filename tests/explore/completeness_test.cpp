@@ -4,6 +4,7 @@
 #include "raft/check/verdict.h"
 #include "raft/explore/explorer.h"
 #include "tests/sim/varied_run.h"
+#include "tests/sweep.h"
 
 namespace explore {
 namespace {
@@ -179,7 +180,7 @@ class RandomWalk {
 };
 
 TEST(Completeness, a_run_that_was_played_is_never_proved_impossible) {
-    const std::uint64_t runs = sim::testing::run_count(2000);
+    const std::uint64_t runs = tests::run_count(200, 2000);
     // These count the findings of only those searches that could have ended with a proof.
     std::uint64_t violations = 0;
     std::uint64_t goals = 0;

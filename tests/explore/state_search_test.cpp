@@ -11,6 +11,7 @@
 #include <set>
 
 #include "raft/explore/flaws.h"
+#include "tests/sweep.h"
 
 namespace explore {
 namespace {
@@ -157,8 +158,8 @@ void expect_same_as_plain_enumeration(const Bounds& bounds, const Flaws& flaws =
     EXPECT_TRUE(distances == plain.distances());
 }
 
-TEST(StateSearch, reaches_the_same_states_with_three_nodes_and_an_entry) {
-    expect_same_as_plain_enumeration({.nodes = 3, .terms = 1, .log = 1});
+TEST(StateSearch, reaches_the_same_states_with_three_nodes) {
+    expect_same_as_plain_enumeration({.nodes = 3, .terms = 1, .log = tests::by_size<raft::Index>(0, 1)});
 }
 
 TEST(StateSearch, reaches_the_same_states_with_stale_messages_and_crashes) {

@@ -4,11 +4,12 @@
 #include "raft/history/run.h"
 #include "tests/milliseconds.h"
 #include "tests/sim/varied_run.h"
+#include "tests/sweep.h"
 
 namespace {
 
 TEST(AddServer, keeps_the_past_of_all_nodes_and_clients) {
-    for (std::uint64_t seed = 1; seed <= sim::testing::run_count(200) && !HasFailure(); ++seed) {
+    for (std::uint64_t seed = 1; seed <= tests::run_count(50, 200) && !HasFailure(); ++seed) {
         const sim::testing::VariedRun varied = sim::testing::varied_run(seed);
         if (varied.config.options.nodes == raft::kMaxNodes) continue;
         history::Run run(varied.config, varied.inputs);

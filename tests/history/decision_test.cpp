@@ -6,6 +6,7 @@
 #include <map>
 
 #include "tests/sim/varied_run.h"
+#include "tests/sweep.h"
 
 namespace decision_tests {
 namespace {
@@ -85,7 +86,7 @@ class RefusalCollector final : public sim::StepObserver {
 const std::vector<Refusal>& refusals_in_random_runs() {
     static const std::vector<Refusal> kRefusals = [] {
         std::vector<Refusal> all;
-        for (std::uint64_t seed = 1; seed <= sim::testing::run_count(600); ++seed) {
+        for (std::uint64_t seed = 1; seed <= tests::run_count(150, 600); ++seed) {
             const sim::testing::VariedRun run = sim::testing::run_without_mistakes(seed);
             if (!run.config.options.is_correct_raft()) continue;
             RefusalCollector collector;

@@ -7,6 +7,7 @@
 #include "raft/history/run.h"
 #include "tests/sim/random_scenario.h"
 #include "tests/sim/watched_world.h"
+#include "tests/sweep.h"
 
 namespace sim::testing {
 namespace {
@@ -219,7 +220,7 @@ RandomScenario any_scenario(std::uint64_t seed) {
 // Covers everything that a fork inherits from its parent, at any time and depth.
 TEST(History, any_branch_derives_the_same_data_as_a_straight_run) {
     std::size_t violations = 0;
-    for (std::uint64_t seed = 0; seed < 90; ++seed) {
+    for (std::uint64_t seed = 0; seed < tests::run_count(30, 90); ++seed) {
         SCOPED_TRACE(seed);
         Random random(seed);
         const RandomScenario scenario = any_scenario(seed);
@@ -239,7 +240,7 @@ TEST(History, any_branch_derives_the_same_data_as_a_straight_run) {
             violations += run.history(other).violations().size();
         }
     }
-    EXPECT_GT(violations, 20U);
+    EXPECT_GT(violations, tests::by_size(6U, 20U));
 }
 
 // With many keyframes: the data that they share must not change when one of the branches continues.

@@ -12,6 +12,7 @@
 #include "raft/practice/possibility.h"
 #include "raft/practice/quiz.h"
 #include "raft/sim/logs.h"
+#include "tests/sweep.h"
 
 namespace practice {
 namespace {
@@ -147,7 +148,7 @@ void expect_agreement_with_explorer(const explore::Bounds& bounds) {
 }
 
 TEST(Possibility, agrees_with_the_explorer_on_all_small_cases) {
-    expect_agreement_with_explorer({.nodes = 3, .terms = 3, .log = 1, .crashes = true});
+    expect_agreement_with_explorer({.nodes = 3, .terms = tests::by_size<raft::Term>(2, 3), .log = 1, .crashes = true});
     expect_agreement_with_explorer({.nodes = 3, .terms = 3, .log = 2});
 }
 

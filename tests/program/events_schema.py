@@ -27,7 +27,7 @@ def check(validator, line, where):
 seen = set()
 count = 0
 for scenario in sorted(pathlib.Path("assets/scenarios").glob("*.json")):
-    run = subprocess.run([sys.argv[1], "run", scenario, "--events", "-"], check=True, capture_output=True, text=True)
+    run = subprocess.run([sys.argv[1], "run", scenario, "--events", "-"], check=True, capture_output=True, encoding="utf-8")
     for line in run.stdout.splitlines():
         count += 1
         shape = re.sub(r"(?<=[ \[])\d+(\.\d+)?(?=[,\] ])", "0", line)

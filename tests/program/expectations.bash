@@ -1,5 +1,6 @@
 # Sourced by the scripts beside it: an empty folder to work in, and what a command is expected to do.
 set -u
+export LC_ALL=C.UTF-8
 program=$(realpath "$1")
 source=$PWD
 scenarios=$source/assets/scenarios

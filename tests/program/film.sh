@@ -2,8 +2,16 @@
 source "$(dirname "$0")/expectations.bash"
 file=$scenarios/first-election.json
 
-expect 0 film "$file" --from 150 --to 180 --speed 1/20 --size 640x360 --out a.mp4
-[[ $(head -c 8 a.mp4 | tail -c 4) == ftyp ]] || fail "a.mp4 is no MP4"
+# Fedora's ffmpeg has no x264, and has a working OpenH264 only if that is installed too.
+h264=
+for encoder in libopenh264 libx264; do
+    if ffmpeg -nostdin -v quiet -f lavfi -i color=size=64x64 -frames:v 1 -c:v $encoder -f null -; then h264=$encoder; fi
+done
+
+if [[ -n $h264 ]]; then
+    expect 0 film "$file" --from 150 --to 180 --speed 1/20 --size 640x360 --out a.mp4
+    [[ $(head -c 8 a.mp4 | tail -c 4) == ftyp ]] || fail "a.mp4 is no MP4"
+fi
 expect 0 film "$file" --to 50 --speed 0.1 --size 640x360 --theme dark --lang zh --out a.gif
 [[ $(head -c 4 a.gif) == GIF8 ]] || fail "a.gif is no GIF"
 expect 0 film walkthrough --beats 1-2 --size 640x360 --out a.webm
@@ -23,7 +31,7 @@ has .err "raftarium: b.mp4: film: ffmpeg is missing, expected it for films: inst
 
 # A film that does not fit leaves the old one as it was. These are so short that only ffmpeg's last write fails.
 short=(film "$file" --to 1 --size 320x240)
-for name in a.mp4 a.webm a.gif; do
+for name in ${h264:+a.mp4} a.webm a.gif; do
     cp "$name" old
     (ulimit -f 1 && MESA_SHADER_CACHE_DISABLE=true exec "$program" "${short[@]}" --out "$name") 2>.err
     [[ $? == 2 ]] || fail "$name did not fit, but is reported as saved"
@@ -31,16 +39,18 @@ for name in a.mp4 a.webm a.gif; do
     same "$name" old
 done
 
-# Plays an ffmpeg that lacks the encoders in $LACKS. Debian's has no OpenH264, so x264 takes its place.
+# Plays an ffmpeg that lacks the encoders in $LACKS. The encoder that works here takes the place of OpenH264.
 mkdir bin
 cat >bin/ffmpeg <<END
 #!/usr/bin/env bash
 for encoder in \$LACKS; do [[ " \$* " != *" \$encoder "* ]] || exit 1; done
-exec "$(command -v ffmpeg)" "\${@/libopenh264/libx264}"
+exec "$(command -v ffmpeg)" "\${@/libopenh264/$h264}"
 END
 chmod +x bin/ffmpeg
-LACKS=libx264 PATH=$PWD/bin:$PATH expect 0 "${short[@]}" --out c.mp4
-has c.mp4 avcC
+if [[ -n $h264 ]]; then
+    LACKS=libx264 PATH=$PWD/bin:$PATH expect 0 "${short[@]}" --out c.mp4
+    has c.mp4 avcC
+fi
 LACKS="libx264 libopenh264" PATH=$PWD/bin:$PATH refused \
     "d.mp4: film: ffmpeg cannot encode H.264, expected libx264 or libopenh264, or a name that ends in .webm" \
     "${short[@]}" --out d.mp4

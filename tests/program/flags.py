@@ -159,12 +159,12 @@ UNJUDGED = "--require stored_before_sent" # ends with 1, because no trace report
 TOO_FEW = "--max-events 10" # ends with 2, for the run has more
 
 
-def answer(line, display):
+def answer(line, display, cache):
     """What the program writes: to standard output and to files."""
     with tempfile.TemporaryDirectory() as folder:
         alone = {name: value for name, value in os.environ.items() if name not in ("WAYLAND_DISPLAY", "DBUS_SESSION_BUS_ADDRESS")}
         here = alone | {"DISPLAY": display, "LIBGL_ALWAYS_SOFTWARE": "1", "HOME": folder, "XDG_CONFIG_HOME": folder + "/.config",
-                        "XDG_STATE_HOME": folder + "/.state", "XDG_CACHE_HOME": folder + "/.cache", "RAFTARIUM_PAGE": BLANK_PAGE}
+                        "XDG_STATE_HOME": folder + "/.state", "XDG_CACHE_HOME": cache, "RAFTARIUM_PAGE": BLANK_PAGE}
         words = [{"STORY": STORY, "LOGS": LOGS, "HOMEWORK": HOMEWORK, "TRIALS": TRIALS, "CANVAS": CANVAS,
                   "MOODLE": MOODLE, "HAND_INS": HAND_INS, "EXPERIMENT": EXPERIMENT, "TRACE": TRACE}.get(word, word)
                  for word in line.split(" ")]
@@ -176,7 +176,7 @@ def answer(line, display):
 
 def flags_of(command):
     """Those that its help lists, and those of the commands below it."""
-    told = subprocess.run([PROGRAM, *command, "--help"], check=True, capture_output=True, text=True).stdout
+    told = subprocess.run([PROGRAM, *command, "--help"], check=True, capture_output=True, encoding="utf-8").stdout
     flags = {" ".join([*command, flag]) for flag in re.findall(r"^ +(?:-\w,\s*)?(--[\w-]+)", told, re.MULTILINE)}
     _, _, below = told.lower().partition("subcommands:\n") # newer releases of CLI11 print the heading in capitals
     for name in re.findall(r"^  (\w+) ", below, re.MULTILINE):
@@ -195,9 +195,10 @@ def main():
                           stderr=subprocess.DEVNULL) as server:
         os.close(tells)
         display = ":" + os.read(told, 16).decode().strip()
-        with concurrent.futures.ThreadPoolExecutor() as pool:
+        # The runs share a cache, because Mesa would otherwise compile its shaders for each of them.
+        with tempfile.TemporaryDirectory() as cache, concurrent.futures.ThreadPoolExecutor() as pool:
             lines = sorted({line for both in FLAGS.values() for line in both})
-            answers = dict(zip(lines, pool.map(lambda line: answer(line, display), lines)))
+            answers = dict(zip(lines, pool.map(lambda line: answer(line, display, cache), lines)))
         server.terminate()
     problems += [f"{line} {told}" for line, told in answers.items() if isinstance(told, str)]
     problems += [f"{flag} changes nothing: {both[0]}" for flag, both in FLAGS.items() if answers[both[0]] == answers[both[1]]]

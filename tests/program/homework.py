@@ -18,7 +18,7 @@ DOWNLOADS = pathlib.Path(__file__).resolve().parent / "downloads"
 STORED = DOWNLOADS.parents[1] / "compatibility"
 ASSIGNMENT = STORED / "practice" / "assignment.json"
 # LINE[n] has the answers of "Student n", which are worth all 8 points.
-LINE = dict(enumerate((STORED / "practice" / "hand-ins" / "class.txt").read_text().split(), 1))
+LINE = dict(enumerate((STORED / "practice" / "hand-ins" / "class.txt").read_text(encoding="utf-8").split(), 1))
 MARKER = "raftarium-answers:"
 
 # The words of Moodle 4.5.
@@ -124,7 +124,7 @@ class Marking(unittest.TestCase):
     def test_a_changed_task_is_reported_and_the_others_keep_their_points(self):
         folder = STORED / "assignment-id"
         write({"edited.json": (folder / "assignment.json").read_bytes().replace(b"figure-8", b"on-majority"),
-               "a.txt": (folder / "hand-ins" / "class.txt").read_text().split()[0]})
+               "a.txt": (folder / "hand-ins" / "class.txt").read_text(encoding="utf-8").split()[0]})
         rows = self.rows("status total", "a.txt", "--gradescope", "results.json", assignment="edited.json")
         self.assertEqual(rows, [("task_changed", None)])
         results = json.loads(pathlib.Path("results.json").read_bytes())
@@ -183,7 +183,7 @@ class Marking(unittest.TestCase):
         self.assertEqual(self.rows("student total", DOWNLOADS / "answers.docx"), [("Student 1", 8)])
 
     def test_each_response_to_a_form_has_a_row_with_its_line(self):
-        text = (DOWNLOADS / "responses.csv").read_text()
+        text = (DOWNLOADS / "responses.csv").read_text(encoding="utf-8")
         write({"form.zip": packed({"form.csv": text}), "tabs.CSV": text.replace(",", "\t").encode("utf-16"),
                "gbk.csv": text.replace(",", ";").replace("Remarks", "备注").encode("gbk") + b";;;\r\n"})
         for form in (DOWNLOADS / "responses.xlsx", DOWNLOADS / "responses.csv", *os.listdir()):

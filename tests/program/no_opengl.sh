@@ -14,7 +14,7 @@ chmod +x zenity
 export PATH=$PWD:$PATH XDG_CONFIG_HOME=$PWD XDG_STATE_HOME=$PWD
 xvfb-run -a -s '-extension GLX -noreset' timeout 60 "$program" 2>&1 | cat >output
 [ "${PIPESTATUS[0]}" = 2 ] || fail "the exit code is not 2"
-has output "raftarium: no OpenGL 3.3"
+has output "raftarium: no OpenGL 3.1"
 timeout 60 cat dialog >text
-has text "no OpenGL 3.3"
+has text "no OpenGL 3.1"
 finish

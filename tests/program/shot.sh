@@ -39,7 +39,7 @@ expect 0 shot odd.json --at 0 --out odd.svg
 has .err 'raftarium: odd.json: "ก 阈值 лекция カナ 한국어": contains ก (U+0E01), which no available font has'
 has odd.svg "ก 阈值"
 
-# A PNG needs OpenGL 3.3. Where there is none, that is said, and no file is left.
+# A PNG needs OpenGL 3.1. Where there is none, that is said, and no file is left.
 if "$program" shot "$file" --at 1345 --out a.png 2>.err; then
     [ "$(head -c 8 a.png | od -An -tx1 | tr -d ' \n')" = 89504e470d0a1a0a ] || fail "a.png is no PNG"
     [ "$(head -c 24 a.png | tail -c 8 | od -An -tx1 | tr -d ' \n')" = 00000640000003e8 ] || fail "a.png is not 1600x1000"

@@ -15,6 +15,7 @@
 #include "tests/file/scenario_helpers.h"
 #include "tests/sim/varied_run.h"
 #include "tests/source_folder.h"
+#include "tests/sweep.h"
 
 namespace file {
 namespace {
@@ -85,7 +86,7 @@ void expect_no_accusation(std::uint64_t seed) {
 }
 
 TEST(RoundTripVerdict, neither_accuses_nor_suspects_a_correct_run) {
-    for (std::uint64_t seed = 1; seed <= sim::testing::run_count(40); ++seed)
+    for (std::uint64_t seed = 1; seed <= tests::run_count(8, 40); ++seed)
         expect_no_accusation(seed);
 }
 

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <cstdlib>
 #include <optional>
 #include <vector>
 
@@ -21,12 +20,6 @@ struct VariedRun {
     std::vector<TimedInput> inputs; // in order of time; some may follow `moment`
     Time moment = 0;                // a good time to look at the run or to ask a question
 };
-
-// Returns how many runs a test plays. Set RAFTARIUM_RUNS for a longer search.
-inline std::uint64_t run_count(std::uint64_t usual) {
-    const char* value = std::getenv("RAFTARIUM_RUNS");
-    return value != nullptr ? std::strtoull(value, nullptr, 10) : usual;
-}
 
 // Plays the run while it generates it, so that inputs can name a stopped node or a message that is in flight. Each
 // feature is used in only some runs, and often in those: faults that are all present at once hide each other (Groce et

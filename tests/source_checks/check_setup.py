@@ -12,7 +12,7 @@ import tempfile
 import unittest
 
 ROOT = pathlib.Path(sys.argv.pop(1))
-BASIC_COMMANDS = "bash cat comm dirname env getconf grep mktemp rm sed sort".split()
+BASIC_COMMANDS = "bash cat dirname env getconf grep mktemp rm sed sort".split()
 
 
 class Setup(unittest.TestCase):
@@ -65,6 +65,18 @@ class Setup(unittest.TestCase):
         (self.bin / "dpkg-query").unlink()
         (self.bin / "apt-get").unlink()
         self.expect_build()
+
+    def test_builds_with_uutils_in_any_locale(self):
+        """Their sort follows the locale, which ignores punctuation, and their comm compares bytes."""
+        (self.bin / "sort").unlink()
+        self.provide("sort", f'[[ $LC_ALL == C ]] || set -- -d -f "$@"; LC_ALL=C exec {shutil.which("sort")} "$@"')
+        self.provide("comm", f'LC_ALL=C exec {shutil.which("comm")} --check-order "$@"')
+        self.provide("dpkg-query", r"printf '%s installed\n' libc-bin libcap2 $(sed 's/#.*//' third_party/packages.txt)")
+        self.expect_build(LANG="en_US.UTF-8")
+
+    def test_leaves_the_locale_to_the_programs_that_it_starts(self):
+        self.provide("cmake", 'echo "locale: $LC_ALL, $LANG" >>calls')
+        self.assertIn("locale: , zh_CN.UTF-8", self.expect_build(LANG="zh_CN.UTF-8"))
 
     def test_uses_clang_only_if_it_links(self):
         self.provide("clang++")

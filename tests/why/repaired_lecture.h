@@ -13,6 +13,7 @@
 #include "raft/sim/input_group.h"
 #include "raft/why/causes/causes.h"
 #include "tests/sim/varied_run.h"
+#include "tests/sweep.h"
 
 namespace why_tests {
 
@@ -60,7 +61,7 @@ inline sim::testing::VariedRun repaired_lecture(std::uint64_t seed) {
 template <class Visitor>
 void each_lecture(Visitor visit) {
     constexpr std::uint64_t kMaxEvents = 900; // a few busy runs would take most of the time
-    for (std::uint64_t seed = 1; seed <= sim::testing::run_count(250); ++seed) {
+    for (std::uint64_t seed = 1; seed <= tests::run_count(60, 250); ++seed) {
         const sim::testing::VariedRun lecture = repaired_lecture(seed);
         history::Run run(lecture.config, lecture.inputs);
         run.at(lecture.moment);

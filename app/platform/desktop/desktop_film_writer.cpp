@@ -129,7 +129,7 @@ std::variant<std::unique_ptr<FilmWriter>, std::string> film_in_window(const Film
 
 std::variant<std::unique_ptr<FilmWriter>, std::string> film_offscreen(const FilmFormat& format) {
     auto context = std::make_unique<OffscreenContext>();
-    if (!context->is_current()) return std::string("no OpenGL 3.3, expected ") + os::advice().offscreen_opengl;
+    if (!context->is_current()) return std::string("no OpenGL 3.1, expected ") + os::advice().offscreen_opengl;
     return start_film_writer(std::move(context), format);
 }
 

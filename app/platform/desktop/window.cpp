@@ -7,7 +7,6 @@
 #include <utility>
 
 #include <GLFW/glfw3.h>
-#include <glad/gl.h>
 #include <imgui.h>
 #include <imgui_impl_glfw.h>
 #include <imgui_impl_opengl3.h>
@@ -15,6 +14,7 @@
 #include "app/framework/ui/style.h"
 #include "app/platform/desktop/keyboard_layout.h"
 #include "app/platform/desktop/os/desktop.h"
+#include "app/platform/opengl.h"
 
 namespace app {
 namespace {
@@ -113,6 +113,28 @@ std::optional<WindowGeometry> visible_placement(const WindowGeometry& saved) {
     return restored_placement(saved, screens);
 }
 
+// Returns nullptr if the driver has no OpenGL 3.1.
+GLFWwindow* create_hidden_window(const WindowOptions& options) {
+    glfwWindowHint(GLFW_SCALE_TO_MONITOR, GLFW_TRUE);
+    // By default GLFW minimises a full-screen window that loses the focus: to a dialog, or to a window on another
+    // screen.
+    glfwWindowHint(GLFW_AUTO_ICONIFY, GLFW_FALSE);
+    glfwWindowHintString(kWaylandAppIdHint, kAppId);
+    glfwWindowHint(GLFW_VISIBLE, GLFW_FALSE); // show() positions it first
+    const auto placement = visible_placement(options.placement);
+    const auto [width, height] = placement ? std::pair{placement->width, placement->height} : size_on_screen(options);
+    // macOS offers only the core profile. A Raspberry Pi has only version 3.1, which is older than profiles.
+    for (const bool is_core : {true, false}) {
+        glfwWindowHint(GLFW_CONTEXT_VERSION_MAJOR, 3);
+        glfwWindowHint(GLFW_CONTEXT_VERSION_MINOR, is_core ? 3 : 1);
+        glfwWindowHint(GLFW_OPENGL_PROFILE, is_core ? GLFW_OPENGL_CORE_PROFILE : GLFW_OPENGL_ANY_PROFILE);
+        glfwWindowHint(GLFW_OPENGL_FORWARD_COMPAT, is_core ? GLFW_TRUE : GLFW_FALSE);
+        if (GLFWwindow* window = glfwCreateWindow(width, height, options.title.c_str(), nullptr, nullptr))
+            return window;
+    }
+    return nullptr;
+}
+
 void follow_text_cursor(ImGuiContext* /*context*/, ImGuiViewport* viewport, ImGuiPlatformImeData* data) {
     const os::TextCursor cursor{static_cast<int>(data->InputPos.x), static_cast<int>(data->InputPos.y),
                                 static_cast<int>(data->InputLineHeight)};
@@ -177,26 +199,21 @@ WindowGeometry placement_on_screen(WindowGeometry window, const ScreenArea& scre
 
 std::variant<std::unique_ptr<Window>, std::string> Window::open(const WindowOptions& options) {
     if (!start_glfw()) return "no display, expected a graphical session (DISPLAY or WAYLAND_DISPLAY)";
-    glfwWindowHint(GLFW_CONTEXT_VERSION_MAJOR, 3);
-    glfwWindowHint(GLFW_CONTEXT_VERSION_MINOR, 3);
-    glfwWindowHint(GLFW_OPENGL_PROFILE, GLFW_OPENGL_CORE_PROFILE);
-    glfwWindowHint(GLFW_OPENGL_FORWARD_COMPAT, GLFW_TRUE);
-    glfwWindowHint(GLFW_SCALE_TO_MONITOR, GLFW_TRUE);
-    // By default GLFW minimises a full-screen window that loses the focus: to a dialog, or to a window on another
-    // screen.
-    glfwWindowHint(GLFW_AUTO_ICONIFY, GLFW_FALSE);
-    glfwWindowHintString(kWaylandAppIdHint, kAppId);
-    const auto placement = visible_placement(options.placement);
-    glfwWindowHint(GLFW_VISIBLE, GLFW_FALSE); // show() positions it first
-    const auto [width, height] = placement ? std::pair{placement->width, placement->height} : size_on_screen(options);
-    const std::string no_opengl = std::string("no OpenGL 3.3, expected ") + os::advice().opengl;
-    GLFWwindow* handle = glfwCreateWindow(width, height, options.title.c_str(), nullptr, nullptr);
+    GLFWwindow* handle = create_hidden_window(options);
+    if (handle == nullptr) {
+        os::retry_with_software_renderer([&] {
+            glfwTerminate(); // Mesa chooses its driver when a display is opened
+            if (start_glfw()) handle = create_hidden_window(options);
+            return handle != nullptr;
+        });
+    }
+    const std::string no_opengl = std::string("no OpenGL 3.1, expected ") + os::advice().opengl;
     if (handle == nullptr) {
         glfwTerminate();
         return no_opengl;
     }
     std::unique_ptr<Window> window(new Window(handle));
-    if (options.visible) window->show(placement);
+    if (options.visible) window->show(visible_placement(options.placement));
     glfwMakeContextCurrent(handle);
     if (gladLoadGL(glfwGetProcAddress) == 0) return no_opengl;
     if (options.visible) {
@@ -293,7 +310,7 @@ void Window::start_imgui() {
     glfwSetKeyCallback(window_, [](GLFWwindow* window, int key, int scancode, int action, int modifiers) {
         owner(window).handle_key(key, scancode, action, modifiers);
     });
-    ImGui_ImplOpenGL3_Init("#version 330");
+    ImGui_ImplOpenGL3_Init(shader_version());
     ImGui::GetPlatformIO().Platform_SetImeDataFn = follow_text_cursor;
     os::place_input_method(window_, std::nullopt);
     imgui_started_ = true;

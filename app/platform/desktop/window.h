@@ -59,7 +59,7 @@ struct WindowOptions {
     WindowGeometry placement = {};
 };
 
-// A desktop window with an OpenGL 3.3 context and Dear ImGui's backends for GLFW and OpenGL. Knows nothing of Raft.
+// A desktop window with an OpenGL context and Dear ImGui's backends for GLFW and OpenGL. Knows nothing of Raft.
 class Window {
   public:
     // On failure, returns an error message fragment that says what is missing: "no display, …".

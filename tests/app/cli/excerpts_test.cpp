@@ -13,6 +13,7 @@
 #include "raft/sim/imported_trace.h"
 #include "tests/app/interface.h"
 #include "tests/source_folder.h"
+#include "tests/sweep.h"
 
 namespace app_tests::excerpts {
 namespace {
@@ -83,7 +84,7 @@ TEST_P(Excerpts, are_usable_or_refused_wherever_the_log_is_cut) {
         if (opened.insert(scenario.config.imported->text).second) expect_usable(scenario, log);
     };
     constexpr std::size_t kLength = 30;
-    for (std::size_t cut = 0; cut < lines.size() && !HasFailure(); ++cut) {
+    for (std::size_t cut = 0; cut < lines.size() && !HasFailure(); cut += tests::by_size(7U, 1U)) {
         try_lines(cut, 1);
         try_lines(cut, std::min(kLength, lines.size() - cut));
         if (cut < 2 * kLength) try_lines(0, cut + 1);

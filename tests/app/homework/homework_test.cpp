@@ -9,6 +9,7 @@
 #include "tests/app/homework/homework_helpers.h"
 #include "tests/app/homework/sample_class.h"
 #include "tests/heap_size.h"
+#include "tests/sweep.h"
 
 namespace app_tests::practice_helpers {
 namespace {
@@ -320,13 +321,13 @@ Cost grade_class(const practice::Assignment& assignment, int size) {
 }
 
 // bench/homework_bench.cpp measures the time.
-TEST(Homework, of_300_students_is_graded_in_steps_and_memory_that_grow_no_faster_than_the_class) {
+TEST(Homework, of_a_large_class_is_graded_in_steps_and_memory_that_grow_no_faster_than_the_class) {
     practice::Assignment assignment = assignment_in(teacher_copy());
     assignment.exercises = {assignment.exercises[0], assignment.exercises[3], assignment.exercises[5],
                             assignment.exercises[6]};
     grade_class(assignment, 10); // loads the languages
-    const Cost small = grade_class(assignment, 30);
-    const Cost large = grade_class(assignment, 300);
+    const Cost small = grade_class(assignment, tests::by_size(10, 30));
+    const Cost large = grade_class(assignment, tests::by_size(100, 300));
     EXPECT_LE(large.steps, 10 * small.steps);
     if (!tests::heap_size()) GTEST_SKIP() << "this system does not count allocated memory";
     EXPECT_GT(large.peak_bytes, small.peak_bytes);

@@ -7,6 +7,7 @@
 
 #include "app/practice/drill.h"
 #include "tests/app/practice/practice_helpers.h"
+#include "tests/sweep.h"
 
 namespace app_tests::misconceptions {
 namespace {
@@ -15,7 +16,9 @@ using practice::Quiz;
 using raft::Index;
 using namespace practice_helpers;
 
-constexpr std::uint32_t kSeeds = 200;
+std::uint64_t seed_count() {
+    return tests::run_count(10, 200);
+}
 
 // Follows the paper, except for one belief.
 class Student {
@@ -197,7 +200,7 @@ TEST(Misconceptions, each_fails_its_drill_and_also_the_questions_that_come_back)
             beliefs_by_drill[drill].push_back(belief.id);
     }
     for (const auto& [drill, ids] : beliefs_by_drill) {
-        for (std::uint32_t seed = 1; seed <= kSeeds; ++seed) {
+        for (std::uint32_t seed = 1; seed <= seed_count(); ++seed) {
             const std::vector<Quiz> first = app::first_drill_round(cases_of_drill(drill), seed);
             ASSERT_TRUE(round_after(first, Student("nothing wrong"), seed).empty()) << drill << ' ' << seed;
             for (const std::string& id : ids) {
@@ -212,7 +215,7 @@ TEST(Misconceptions, each_fails_its_drill_and_also_the_questions_that_come_back)
 
 TEST(Misconceptions, each_loses_a_point_of_its_idea_in_the_exam_and_the_review_begins_with_it) {
     const render::Catalog& catalog = languages().get("en").catalog;
-    for (std::uint32_t seed = 1; seed <= kSeeds; ++seed) {
+    for (std::uint32_t seed = 1; seed <= seed_count(); ++seed) {
         // Without a source, the exam has only its generated questions.
         const auto questions = app::exam_questions({}, {.number = seed, .edition = app::kExamEdition});
         for (const Belief& belief : beliefs()) {

@@ -8,13 +8,12 @@
 #include "render/scene/text_layout.h"
 #include "tests/app/interface.h"
 #include "tests/picture/scene_checks.h"
+#include "tests/sweep.h"
 #include "third_party/fonts/font_metrics.h"
 
 namespace {
 
 using app_tests::Interface;
-
-constexpr std::array kSizes{ImVec2{1280, 720}, ImVec2{1600, 1000}, ImVec2{1920, 1080}};
 
 // Returns the base font size. While presenting, no text in a panel is smaller.
 float base_font_size() {
@@ -44,9 +43,9 @@ void finish_and_draw_step(Interface& ui) {
 class PresentedLesson : public testing::TestWithParam<std::string> {};
 
 TEST_P(PresentedLesson, has_large_text_and_shows_what_it_highlights) {
-    int count = 0;
-    for (const ImVec2 size : kSizes) {
-        const char* language = ++count % 2 == 0 ? "en" : "zh";
+    constexpr std::array kScreensAndLanguages{std::pair{ImVec2{1280, 720}, "zh"}, std::pair{ImVec2{1600, 1000}, "en"},
+                                              std::pair{ImVec2{1920, 1080}, "zh"}};
+    for (const auto& [size, language] : tests::in_turn(kScreensAndLanguages, GetParam())) {
         Interface ui({.scenario = {},
                       .settings = {.language = language, .presenting = true, .reduced_motion = true},
                       .size = size,

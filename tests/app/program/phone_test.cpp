@@ -10,6 +10,7 @@
 #include "app/play/lesson/lesson_focus.h"
 #include "tests/app/common_steps.h"
 #include "tests/app/interface.h"
+#include "tests/sweep.h"
 
 namespace {
 
@@ -329,7 +330,7 @@ TEST(Phone, tapping_a_disabled_button_explains_why) {
 class PhoneTest : public testing::TestWithParam<std::string> {};
 
 TEST_P(PhoneTest, shows_all_entries_that_a_step_highlights) {
-    for (const ImVec2 size : kScreens) {
+    for (const ImVec2 size : tests::in_turn(kScreens, GetParam())) {
         Interface ui({.scenario = {},
                       .settings = {.reduced_motion = true, .ask_first = false},
                       .size = size,

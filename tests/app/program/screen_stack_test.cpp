@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "tests/app/practice/practice_helpers.h"
+#include "tests/sweep.h"
 
 namespace app_tests::practice_helpers {
 namespace {
@@ -224,7 +225,9 @@ TEST(DroppedFile, two_classes_find_their_assignments_in_any_order) {
         files.push_back(homework_file(folder, "assignment.json"));
         files.push_back(homework_file(folder, "hand-ins"));
     }
+    int order = 0;
     do {
+        if (order++ % tests::by_size(7, 1) != 0) continue;
         SCOPED_TRACE(testing::PrintToString(files));
         Interface ui;
         const auto drop_on_teach = [&](const std::string& file) {

@@ -6,6 +6,7 @@
 #include "app/teach/plan_library.h"
 #include "tests/app/homework/homework_helpers.h"
 #include "tests/app/homework/sample_class.h"
+#include "tests/compatibility/stored.h"
 
 namespace app_tests::practice_helpers {
 namespace {
@@ -51,16 +52,40 @@ TEST(UserFiles, a_damaged_file_stays_if_it_cannot_be_set_aside) {
 TEST(UserFiles, values_of_a_newer_version_stay_or_are_set_aside) {
     const TempFolder folder;
     const auto file = folder.path() / "practice.json";
-    app::write_user_file(file, R"({"badges": [1], "work": {"ann": {"answers": {}, "notes": "mine"}}})");
+    app::write_user_file(file, R"({"badges": [1], "work": {"ann": {"answers": {"b": 7}, "notes": "mine"}}})");
     app::PracticeProgress progress(file);
     progress.edit("bob").answers["a"] = {"1"};
+    progress.edit("ann").answers["a"] = {"1"};
     progress.sync();
     EXPECT_FALSE(progress.take_set_aside());
     const std::string before = read_text_file(file);
     EXPECT_THAT(before, testing::AllOf(testing::HasSubstr("badges"), testing::HasSubstr("mine")));
-    progress.edit("ann").answers["a"] = {"1"};
+    progress.edit("ann").answers["b"] = {"1"};
     progress.sync();
     EXPECT_EQ(read_text_file(progress.take_set_aside().value()), before);
+}
+
+TEST(UserFiles, work_goes_on_in_the_files_of_every_release_without_a_notice) {
+    for (const std::filesystem::path& release : stored::folders()) {
+        if (!exists(release / "kept")) continue;
+        SCOPED_TRACE(release.string());
+        const TempFolder folder;
+        std::filesystem::copy(release / "kept", folder.path() / "config");
+        std::filesystem::copy(release / "kept", folder.path() / "state");
+        Interface ui(window_of_user(folder));
+        const auto apply_quietly = [&](const app::Action& action) {
+            ui.apply(action);
+            if (ui.overlays().notice) ADD_FAILURE() << app::text_of(*ui.overlays().notice, ui.program().catalog());
+        };
+        apply_quietly(app::ApplyInputs{sim::Kill{0}});
+        apply_quietly(app::SwitchTheme{});
+        apply_quietly(app::OpenLink{"#lesson=walkthrough&beat=2"});
+        apply_quietly(app::OpenLink{"#question=repair"});
+        apply_quietly(app::GiveAnswer{{}, quiz_of(ui).quiz().correct});
+        EXPECT_THAT(read_text_file(folder.path() / "state" / "practice.json"), testing::HasSubstr("\"repair\""));
+        for (const std::filesystem::path& file : stored::files(folder.path()))
+            EXPECT_THAT(file.filename().string(), testing::Not(testing::HasSubstr("unreadable")));
+    }
 }
 
 TEST(UserFiles, a_recording_of_a_newer_version_is_set_aside) {

@@ -11,6 +11,7 @@
 #include "raft/core/replication.h"
 #include "raft/file/import/trace_json.h"
 #include "tests/app/statements/statement.h"
+#include "tests/sweep.h"
 
 namespace app_tests::statements::message_cards {
 namespace {
@@ -416,7 +417,7 @@ TEST(MessageCards, agree_with_the_receiver_and_have_no_verdict_before_the_landin
     std::set<std::size_t> types;
     std::set<Verdict> verdicts;
     std::uint64_t seed = 0;
-    for (std::uint64_t number = 0; number < sim::testing::run_count(300); ++number) {
+    for (std::uint64_t number = 0; number < tests::run_count(100, 300); ++number) {
         sim::testing::VariedRun varied = sim::testing::varied_run(++seed);
         while (varied.config.options.is_correct_raft() != (number % 2 == 0))
             varied = sim::testing::varied_run(++seed);

@@ -2,36 +2,53 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include <cstdlib>
+#include <array>
 #include <iostream>
+#include <utility>
 
 #include "app/play/files/open_document.h"
 #include "app/play/lesson/counterexample.h"
 #include "tests/app/statements/safety_runs.h"
 #include "tests/source_folder.h"
+#include "tests/sweep.h"
 
 namespace app_tests::statements {
 namespace {
 
-constexpr std::uint64_t kUsualRuns = 300;
-constexpr std::uint64_t kRunsPerCounterexample = 5;
+// These runs must produce every statement that is not marked as rare.
+constexpr std::uint64_t kLongRunCount = 300;
 
-// Random runs seldom reach the damage that a flaw can do, so the stored counterexamples are checked too: first each at
-// its end, and then at random times.
-sim::testing::VariedRun counterexample_run(std::uint64_t number) {
+// The short size plays the first seeds, which select the lessons and the flaws, and then these. They were chosen so
+// that it produces the same statements as the long size.
+constexpr auto kProductiveSeeds = std::to_array<std::uint64_t>(
+    {47,  48,  62,  76,  81,  83,  84,  87,  92,  98,  99,  100, 101, 102, 110, 114, 126, 127, 133, 135,
+     139, 147, 150, 151, 155, 157, 158, 160, 163, 172, 175, 176, 180, 185, 189, 195, 201, 205, 207, 209,
+     210, 216, 218, 223, 228, 232, 242, 245, 248, 250, 252, 265, 266, 269, 271, 294, 297, 300});
+
+// Every fifth seed also checks a stored counterexample, because random runs seldom reach the damage that a flaw can do.
+constexpr std::uint64_t kSeedsPerCounterexample = 5;
+
+std::vector<explore::Flaw> flaws_with_counterexample() {
     std::vector<explore::Flaw> flaws = explore::all_flaws();
     std::erase_if(flaws, [](const explore::Flaw& flaw) { return explore::damage_of(flaw) == explore::Damage::Cost; });
+    return flaws;
+}
+
+// The first numbers take each counterexample at its end, and the others take one at a random time.
+void check_counterexample(std::uint64_t number, FindingsByKey& findings) {
+    const std::vector<explore::Flaw> flaws = flaws_with_counterexample();
     const auto path =
         app::counterexample_path(tests::source_folder() / "assets", explore::id_of(flaws[number % flaws.size()]));
     const auto scenario = std::get<file::Scenario>(app::load_scenario(path.string()));
     const sim::Time end = scenario.until.value();
-    return {scenario.config, scenario.inputs, number < flaws.size() ? end : sim::Random(number).between(0, end)};
+    const sim::Time moment = number < flaws.size() ? end : sim::Random(number).between(0, end);
+    Moment((number + 1) * kSeedsPerCounterexample, {scenario.config, scenario.inputs, moment}, findings).check_all();
 }
 
-// Set RAFTARIUM_FIRST_RUN to repeat a run, or to share a long search among processes.
-std::uint64_t first_seed() {
-    const char* value = std::getenv("RAFTARIUM_FIRST_RUN");
-    return value != nullptr ? std::strtoull(value, nullptr, 10) : 1;
+void check_seed(std::uint64_t seed, FindingsByKey& findings) {
+    SCOPED_TRACE("seed " + std::to_string(seed));
+    Moment(seed, findings).check_all();
+    if (seed % kSeedsPerCounterexample == 0) check_counterexample(seed / kSeedsPerCounterexample - 1, findings);
 }
 
 void expect_none_false(const FindingsByKey& findings) {
@@ -42,10 +59,45 @@ void expect_none_false(const FindingsByKey& findings) {
     }
 }
 
-void expect_both_plural_forms(const std::string& key, const Findings& found) {
-    if (!has_plural_forms(key) || registry().is_rare_in_one_form(key)) return;
-    EXPECT_GT(found.singular_count, 0U) << "no run produced the singular of " << key;
-    EXPECT_LT(found.singular_count, found.count) << "no run produced the plural of " << key;
+// Returns the statements, or their plural forms, that the runs must produce and have not.
+std::set<std::string> missing_statements(const FindingsByKey& findings) {
+    std::set<std::string> missing;
+    for (const auto& [key, text] : marker_catalog().all()) {
+        const Registry::Entry* entry = registry().find(key);
+        if (entry == nullptr || entry->kind != Kind::Statement) continue;
+        const auto found = findings.find(key);
+        if (found == findings.end()) {
+            if (!registry().is_rare(key)) missing.insert(key);
+        } else if (has_plural_forms(key) && !registry().is_rare_in_one_form(key)) {
+            if (found->second.singular_count == 0) missing.insert("the singular of " + key);
+            if (found->second.singular_count == found->second.count) missing.insert("the plural of " + key);
+        }
+    }
+    return missing;
+}
+
+void check_short_sweep(FindingsByKey& findings) {
+    std::set<std::uint64_t> seeds(kProductiveSeeds.begin(), kProductiveSeeds.end());
+    for (std::uint64_t seed = 1; seed <= std::max(shipped_names("lessons").size(), explore::all_flaws().size()); ++seed)
+        seeds.insert(seed);
+    for (const std::uint64_t seed : seeds)
+        check_seed(seed, findings);
+    // After a change, the list may lack a seed. That makes the test slower, and must not make it fail.
+    std::set<std::string> missing = missing_statements(findings);
+    for (std::uint64_t seed = 1; seed <= kLongRunCount && !missing.empty(); ++seed) {
+        if (seeds.contains(seed)) continue;
+        check_seed(seed, findings);
+        if (std::exchange(missing, missing_statements(findings)) != missing)
+            std::cout << "add " << seed << " to kProductiveSeeds\n";
+    }
+}
+
+void check_long_sweep(FindingsByKey& findings) {
+    for (std::uint64_t seed = 1; seed <= kLongRunCount * tests::long_factor(); ++seed)
+        check_seed(seed, findings);
+    for (const auto& [key, text] : marker_catalog().all()) {
+        if (registry().is_rare(key) && !findings.contains(key)) std::cout << "no run produced the rare " << key << "\n";
+    }
 }
 
 TEST(Statements, every_key_has_a_kind_and_every_statement_a_predicate) {
@@ -53,44 +105,26 @@ TEST(Statements, every_key_has_a_kind_and_every_statement_a_predicate) {
         ADD_FAILURE() << mistake;
 }
 
-TEST(Statements, are_true_in_random_runs) {
-    const std::uint64_t runs = sim::testing::run_count(kUsualRuns);
-    FindingsByKey findings;
-    for (std::uint64_t seed = first_seed(); seed < first_seed() + runs; ++seed) {
-        SCOPED_TRACE("seed " + std::to_string(seed));
-        Moment(seed, findings).check_all();
-        if (seed % kRunsPerCounterexample == 0)
-            Moment(seed, counterexample_run(seed / kRunsPerCounterexample - 1), findings).check_all();
-    }
-    check_safety_runs(findings);
-    expect_none_false(findings);
-    if (runs < kUsualRuns || first_seed() != 1) return; // only the first runs have all counterexamples and lessons
-    for (const auto& [key, text] : marker_catalog().all()) {
-        const Registry::Entry* entry = registry().find(key);
-        if (entry == nullptr || entry->kind != Kind::Statement) continue;
-        if (findings.contains(key)) {
-            expect_both_plural_forms(key, findings.at(key));
-        } else if (!registry().is_rare(key)) {
-            ADD_FAILURE() << "no run produced " << key;
-        } else if (runs > kUsualRuns) {
-            std::cout << "no run produced the rare " << key << "\n";
-        }
-    }
-}
-
-TEST(Statements, each_one_about_safety_is_true_in_a_fixed_run) {
+TEST(Statements, are_true_in_fixed_and_random_runs) {
     FindingsByKey findings;
     check_safety_runs(findings);
-    expect_none_false(findings);
     for (const auto& [key, text] : marker_catalog().all()) {
         if (!key.starts_with("safety.") || registry().find(key)->kind != Kind::Statement) continue;
         EXPECT_TRUE(findings.contains(key)) << "no fixed run produced " << key;
     }
+    if (tests::is_long()) {
+        check_long_sweep(findings);
+    } else {
+        check_short_sweep(findings);
+    }
+    expect_none_false(findings);
+    for (const std::string& missing : missing_statements(findings))
+        ADD_FAILURE() << "no run produced " << missing;
 }
 
 TEST(Statements, are_true_if_nodes_have_their_own_timeouts) {
     FindingsByKey findings;
-    for (std::uint64_t seed = 2; seed < 2 + sim::testing::run_count(30); ++seed) {
+    for (std::uint64_t seed = 2; seed < 2 + tests::run_count(5, 30); ++seed) {
         sim::testing::VariedRun run = sim::testing::varied_run(seed);
         sim::Random random(seed);
         for (raft::NodeId node = 0; node < run.config.options.nodes; ++node) {

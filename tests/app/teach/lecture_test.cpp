@@ -2,6 +2,7 @@
 #include "app/practice/ui/challenge_screen.h"
 #include "app/teach/ui/plan_screen.h"
 #include "tests/app/teach/clicker.h"
+#include "tests/sweep.h"
 
 namespace app_tests {
 namespace {
@@ -39,8 +40,10 @@ TEST_P(ShippedPlan, shows_the_same_screens_each_time_in_both_directions) {
     std::vector<std::string> reversed(forward.rbegin(), forward.rend());
     std::erase_if(reversed, testing::Matches(HasSubstr("Predict:")));
     EXPECT_EQ(backward, reversed);
-    EXPECT_EQ(click_through(ui, ImGuiKey_PageDown), forward);
-    EXPECT_EQ(click_through(ui, ImGuiKey_PageUp), backward);
+    if (tests::is_long() || std::string_view(GetParam()) == "45") {
+        EXPECT_EQ(click_through(ui, ImGuiKey_PageDown), forward);
+        EXPECT_EQ(click_through(ui, ImGuiKey_PageUp), backward);
+    }
     EXPECT_FALSE(std::filesystem::exists(ui.folder() / "state" / "lessons.json"));
     EXPECT_FALSE(std::filesystem::exists(ui.folder() / "state" / "practice.json"));
 }

@@ -9,6 +9,7 @@
 #include "render/stage/stage_scene.h"
 #include "tests/picture/scene_checks.h"
 #include "tests/render/worlds.h"
+#include "tests/sweep.h"
 
 namespace render {
 namespace {
@@ -126,12 +127,14 @@ TEST_P(EveryPartition, is_drawn_without_moving_a_node_or_the_heal_button) {
         const sim::World whole = sim::make_world(render_tests::config(nodes));
         const std::vector<HitArea> node_areas = node_areas_in(stage_scene(whole, view, area, cache));
         std::optional<Rect> heal_button; // as drawn for the previous partition
+        int count = 0;
         for (sim::Partition partition{}; next_partition(partition, nodes);) {
             sim::World world = whole;
             sim::apply(world, partition);
             const Groups groups = groups_of(world);
-            // Nine nodes have 21,146 partitions, so those into many groups are drawn in only one size.
-            if (groups.count > 2 && nodes > 7 && !presenting) continue;
+            // Nine nodes have 21,146 partitions, so those into many groups are drawn in only one window size. The short
+            // sweep takes a sample of them.
+            if (groups.count > 2 && nodes > 7 && (!presenting || ++count % tests::by_size(11, 1) != 0)) continue;
             SCOPED_TRACE(testing::Message() << group_names(groups, nodes, {}) << ", " << area.width << " wide");
             const Scene scene = stage_scene(world, view, area, cache);
             ASSERT_EQ(node_areas_in(scene), node_areas);

@@ -11,6 +11,7 @@
 #include "raft/file/import/trace_json.h"
 #include "raft/why/answers/idle_input.h"
 #include "tests/sim/varied_run.h"
+#include "tests/sweep.h"
 #include "tests/why/answers/all_claims.h"
 #include "tests/why/small_clusters.h"
 
@@ -213,7 +214,7 @@ TEST(Answers, are_the_same_in_slices) {
 TEST(Answers, nearly_always_give_a_reason) {
     int answers = 0;
     std::vector<std::string> without_reason;
-    for (std::uint64_t seed = 1; seed <= sim::testing::run_count(100); ++seed) {
+    for (std::uint64_t seed = 1; seed <= tests::run_count(25, 100); ++seed) {
         const sim::testing::VariedRun varied = sim::testing::varied_run(seed);
         history::Run run(varied.config, varied.inputs);
         const sim::World world = run.at(varied.moment);

@@ -6,6 +6,7 @@
 
 #include "raft/why/answers/present_reasons.h"
 #include "tests/sim/varied_run.h"
+#include "tests/sweep.h"
 
 namespace why_tests::obstacles {
 namespace {
@@ -41,7 +42,7 @@ raft::Node after_full_replication(const sim::World& world, raft::NodeId leader) 
 
 TEST(Obstacles, copies_are_named_exactly_if_copies_would_commit_the_entry) {
     std::map<Kind, int> named;
-    for (std::uint64_t seed = 1; seed <= sim::testing::run_count(1500); ++seed) {
+    for (std::uint64_t seed = 1; seed <= tests::run_count(400, 1500); ++seed) {
         const sim::testing::VariedRun varied = sim::testing::run_without_mistakes(seed);
         if (!varied.config.options.is_correct_raft()) continue;
         history::Run run(varied.config, varied.inputs);

@@ -9,6 +9,7 @@
 #include <variant>
 #include <vector>
 
+#include "tests/sweep.h"
 #include "tests/why/repaired_lecture.h"
 
 namespace {
@@ -68,7 +69,7 @@ TEST(CauseLists, include_the_restoration_of_a_cut_link_that_a_message_crossed) {
                          event.record.at);
         }
     });
-    EXPECT_GT(outages, 100);
+    EXPECT_GT(outages, tests::by_size(25, 100));
 }
 
 // Vector clocks for a run: at every event, the newest event of each node or client that another can know of through a
@@ -146,7 +147,7 @@ TEST(CauseLists, include_events_of_other_nodes_only_if_a_message_could_have_repo
             });
         }
     });
-    EXPECT_GT(others, 1000);
+    EXPECT_GT(others, tests::by_size(250, 1000));
 }
 
 // Returns whether the node was stopped between two events.
@@ -194,7 +195,7 @@ TEST(CauseLists, of_a_commit_include_only_copies_that_existed_when_acknowledged)
             }
         }
     });
-    EXPECT_GT(copies, 100);
+    EXPECT_GT(copies, tests::by_size(25, 100));
 }
 
 TEST(CauseLists, of_a_batched_append_include_the_origin_of_every_entry) {

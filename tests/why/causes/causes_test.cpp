@@ -1,5 +1,6 @@
 // Every reported cause of an event played a part in it, and no decisive cause is missing.
 #include "tests/sim/random_scenario.h"
+#include "tests/sweep.h"
 #include "tests/why/causes/causes_of.h"
 #include "tests/why/small_clusters.h"
 
@@ -207,7 +208,7 @@ TEST(Causes, of_a_snapshot_are_the_requests_that_it_covers) {
 TEST(Causes, are_complete_in_random_runs) {
     int elections = 0;
     int commits = 0;
-    for (std::uint64_t seed = 1; seed <= 40 && !HasFailure(); ++seed) {
+    for (std::uint64_t seed = 1; seed <= tests::run_count(14, 40) && !HasFailure(); ++seed) {
         const sim::testing::RandomScenario scenario = sim::testing::random_scenario(seed);
         if (!scenario.config.options.disabled_rules.empty()) continue;
         history::Run run(scenario.config, scenario.inputs);

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "raft/sim/cursor.h"
+#include "tests/sweep.h"
 #include "tests/why/repaired_lecture.h"
 
 namespace {
@@ -172,7 +173,7 @@ TEST(CauseLists, include_an_input_only_if_omitting_it_changes_its_effect) {
                          seed, event.at);
         }
     });
-    EXPECT_GT(checked, 1000);
+    EXPECT_GT(checked, tests::by_size(250, 1000));
 }
 
 } // namespace

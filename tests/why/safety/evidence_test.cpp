@@ -13,6 +13,7 @@
 #include "raft/sim/logs.h"
 #include "raft/why/safety/contradiction.h"
 #include "tests/sim/random_scenario.h"
+#include "tests/sweep.h"
 
 namespace why::testing {
 namespace {
@@ -83,7 +84,7 @@ TEST(Guards, are_named_for_each_property_that_breaks) {
     std::map<Property, raft::RuleSet> breaking_rules;
     for (const raft::RuleInfo& rule : raft::kSwitchableRules) {
         const raft::RuleSet disabled{rule.rule};
-        for (std::uint64_t seed = 0; seed < 120; ++seed) {
+        for (std::uint64_t seed = 0; seed < tests::run_count(40, 120); ++seed) {
             const check::Trial trial = check::play(check::random_schedule(seed, disabled));
             for (const Violation& violation : trial.violations) {
                 if (static_cast<std::size_t>(violation.property) >= check::kFigure3PropertyCount) continue;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -62,7 +63,11 @@ class Process {
 
 // --- Graphics ---
 
-// An OpenGL 3.3 context that needs no display. It is current as long as the object lives.
+// Calls `create_context` while the environment selects Mesa's software renderer. If that returns true, a line on
+// standard error tells the user. It does nothing except on Linux. No other thread may be running.
+void retry_with_software_renderer(const std::function<bool()>& create_context);
+
+// A context of OpenGL 3.1 or newer that needs no display. It is current as long as the object lives.
 class HeadlessContext {
   public:
     // Returns nullptr if the system has none, which is always so except on Linux.

@@ -8,10 +8,12 @@
 #include <glad/gl.h>
 
 #include <array>
+#include <cstdlib>
 #include <string_view>
 
 #include "app/platform/desktop/os/desktop.h"
 #include "app/platform/desktop/os/linux_library.h"
+#include "app/system/os/system.h"
 
 // This comes last, because it defines macros with common names such as None and Status.
 #include <X11/XKBlib.h>
@@ -74,9 +76,8 @@ EGLContext make_context(EGLDisplay display) {
     EGLint count = 0;
     if (eglChooseConfig(display, kConfigAttributes.data(), &config, 1, &count) != EGL_TRUE || count < 1)
         config = nullptr;
-    constexpr std::array<EGLint, 7> kContextAttributes{
-        EGL_CONTEXT_MAJOR_VERSION,           3,       EGL_CONTEXT_MINOR_VERSION, 3, EGL_CONTEXT_OPENGL_PROFILE_MASK,
-        EGL_CONTEXT_OPENGL_CORE_PROFILE_BIT, EGL_NONE};
+    constexpr std::array<EGLint, 5> kContextAttributes{EGL_CONTEXT_MAJOR_VERSION, 3, EGL_CONTEXT_MINOR_VERSION, 1,
+                                                       EGL_NONE};
     return eglCreateContext(display, config, EGL_NO_CONTEXT, kContextAttributes.data());
 }
 
@@ -102,12 +103,47 @@ class EglContext final : public HeadlessContext {
     EGLContext context_;
 };
 
+// Changes an environment variable for its lifetime. A null value removes the variable.
+class ScopedVariable {
+  public:
+    ScopedVariable(const char* name, const char* value) : name_(name), previous_(environment_variable(name)) {
+        set(value);
+    }
+    ScopedVariable(const ScopedVariable&) = delete;
+    ScopedVariable& operator=(const ScopedVariable&) = delete;
+    ~ScopedVariable() { set(previous_.empty() ? nullptr : previous_.c_str()); }
+
+  private:
+    void set(const char* value) const {
+        if (value == nullptr) {
+            ::unsetenv(name_);
+        } else {
+            ::setenv(name_, value, /*overwrite=*/1);
+        }
+    }
+
+    const char* name_;
+    std::string previous_;
+};
+
 } // namespace
 
 Advice advice() {
     return {.opengl = "a graphics driver that has it; without one, open the release's .html file in a browser",
             .offscreen_opengl = "EGL with a driver, or a display",
             .ffmpeg = "it for films: install the package ffmpeg"};
+}
+
+// The process is not started again, because it may have read its file from a pipe. The variables are restored, so that
+// a browser that the program opens does not inherit them.
+void retry_with_software_renderer(const std::function<bool()>& create_context) {
+    const ScopedVariable software("LIBGL_ALWAYS_SOFTWARE", "1");
+    const ScopedVariable vendor("__GLX_VENDOR_LIBRARY_NAME", "mesa");
+    // If the user has set these, they are meant for the driver that has failed.
+    const ScopedVariable driver("GALLIUM_DRIVER", nullptr);
+    const ScopedVariable version("MESA_GL_VERSION_OVERRIDE", nullptr);
+    if (!create_context()) return;
+    write_standard_error("raftarium: the graphics driver has no OpenGL 3.1; using Mesa's software renderer\n");
 }
 
 std::unique_ptr<HeadlessContext> HeadlessContext::create() {

@@ -9,6 +9,8 @@ Advice advice() {
             .ffmpeg = "it for films: run \"brew install ffmpeg\""};
 }
 
+void retry_with_software_renderer(const std::function<bool()>& /*create_context*/) {}
+
 std::unique_ptr<HeadlessContext> HeadlessContext::create() {
     return nullptr;
 }

@@ -151,6 +151,8 @@ bool Process::wait() {
 
 // --- Graphics ---
 
+void retry_with_software_renderer(const std::function<bool()>& /*create_context*/) {}
+
 std::unique_ptr<HeadlessContext> HeadlessContext::create() {
     return nullptr;
 }

@@ -24,8 +24,8 @@ const render::Catalog& catalog_of(std::string_view language) {
 
 std::set<std::string> placeholders_in(const std::string& text) {
     std::set<std::string> placeholders;
-    const std::regex placeholder("\\{[a-z_]+\\}");
-    for (std::sregex_iterator it(text.begin(), text.end(), placeholder), end; it != end; ++it)
+    static const std::regex kPlaceholder("\\{[a-z_]+\\}");
+    for (std::sregex_iterator it(text.begin(), text.end(), kPlaceholder), end; it != end; ++it)
         placeholders.insert(it->str());
     return placeholders;
 }

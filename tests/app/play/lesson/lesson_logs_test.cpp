@@ -15,6 +15,7 @@
 #include "raft/sim/logs.h"
 #include "render/scene/format.h"
 #include "tests/app/interface.h"
+#include "tests/sweep.h"
 
 namespace {
 
@@ -109,7 +110,7 @@ TEST_P(StepWindow, shows_what_each_text_and_question_names) {
     const std::set<std::string> never_folded{"log-repair", "walkthrough", "old-term-commit", "nine-nodes"};
     std::vector<ImVec2> sizes{{393, 660}, {683, 325}, {1280, 720}};
     if (never_folded.contains(GetParam())) sizes.insert(sizes.end(), {{1024, 640}, {2560, 1440}});
-    for (const ImVec2 size : sizes) {
+    for (const ImVec2 size : tests::in_turn(sizes, GetParam())) {
         const bool phone = size.x < 1000;
         const bool may_fold = phone || !never_folded.contains(GetParam());
         Interface ui({.scenario = {},

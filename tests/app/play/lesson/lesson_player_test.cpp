@@ -10,6 +10,7 @@
 #include "app/play/lesson/lesson_text.h"
 #include "raft/sim/random.h"
 #include "tests/app/interface.h"
+#include "tests/sweep.h"
 
 namespace {
 
@@ -84,7 +85,7 @@ TEST_P(EveryLesson, random_navigation_always_shows_the_right_world) {
     sim::Random random(7);
     const auto pick = [&random](std::int64_t count) { return static_cast<std::size_t>(random.between(0, count - 1)); };
     p.lesson.go_to(p.session, 0, kWithQuestions);
-    for (int i = 0; i < 400; ++i) {
+    for (std::uint64_t i = 0; i < tests::run_count(100, 400); ++i) {
         switch (pick(7)) {
             case 0: p.lesson.go_back(p.session); break;
             case 1: p.lesson.go_to(p.session, pick(static_cast<std::int64_t>(p.steps())), kWithQuestions); break;

@@ -13,6 +13,7 @@
 #include "render/timeline/timeline_scene.h"
 #include "tests/app/interface.h"
 #include "tests/picture/scene_checks.h"
+#include "tests/sweep.h"
 
 namespace {
 
@@ -27,17 +28,15 @@ constexpr Window kWindows[]{{{0, 0, 900, 440}, {0, 0, 1280, 170}, 14},
                             {{0, 0, 1130, 690}, {0, 0, 1600, 200}, 16},
                             {{0, 0, 1900, 1000}, {0, 0, 2560, 320}, 22}};
 
-// Calls `check` for each window size in both languages, with the dark theme every third time.
+// Calls `check` for each window size in both languages, with the dark theme every third time. In the short size, these
+// combinations take turns.
 template <class Check>
-void for_each_window(const Check& check) {
-    int count = 0;
-    for (const Window& window : kWindows) {
-        for (const char* language : {"en", "zh"}) {
-            const bool dark = ++count % 3 == 0;
-            check(window, render::View{.theme = dark ? &render::dark_theme() : &render::light_theme(),
-                                       .catalog = &app_tests::languages().get(language).catalog,
-                                       .font_size = window.font_size});
-        }
+void for_each_window(std::size_t turn, const Check& check) {
+    for (const std::size_t i : tests::in_turn(std::array<std::size_t, 6>{0, 1, 2, 3, 4, 5}, turn)) {
+        const Window& window = kWindows[i / 2];
+        check(window, render::View{.theme = i % 3 == 2 ? &render::dark_theme() : &render::light_theme(),
+                                   .catalog = &app_tests::languages().get(i % 2 == 0 ? "en" : "zh").catalog,
+                                   .font_size = window.font_size});
     }
 }
 
@@ -45,12 +44,13 @@ class StepScene : public testing::TestWithParam<std::string> {};
 
 TEST_P(StepScene, matches_the_world_and_is_readable) {
     const lesson::CompiledLesson lesson = app_tests::shipped_lesson(GetParam());
+    std::size_t turn = 0;
     for (std::size_t step = 0; step < lesson.steps.size(); ++step) {
         const lesson::CompiledStep& compiled = lesson.steps[step];
         for (const sim::Time at : {compiled.start, (compiled.start + compiled.end) / 2, compiled.end}) {
             const sim::World world = lesson.episodes[compiled.episode].run().at(at);
             const app::LessonFocus focus = app::focus_of(lesson, step, world);
-            for_each_window([&](const Window& window, render::View view) {
+            for_each_window(turn++, [&](const Window& window, render::View view) {
                 view.speed = app::speed_of(lesson.step(step));
                 view = app::view_with_focus(view, focus);
                 view.camera = {}; // a camera only enlarges a part of this view
@@ -138,12 +138,13 @@ TEST_P(ScenarioScene, matches_the_world_and_is_readable) {
     const auto& scenario = std::get<file::Scenario>(opened);
     history::Run run(scenario.config, scenario.inputs);
     const sim::Time until = scenario.until.value_or(3 * sim::kSecond);
+    std::size_t turn = 0;
     for (sim::Time at = 0; at <= until; at += until / 60 + 1) {
         const sim::World& world = run.at(at);
         const sim::Time from = std::max<sim::Time>(0, at - 1350 * sim::kMillisecond);
         const sim::Time to = from + 1500 * sim::kMillisecond;
         const render::Timeline timeline = render::timeline_of(run.history(0), from, to);
-        for_each_window([&](const Window& window, render::View view) {
+        for_each_window(turn++, [&](const Window& window, render::View view) {
             view.visible.log_table = true;
             const render::Scene with_table = stage_scene(world, view, window.stage);
             picture_tests::expect_stage(with_table, world, view);

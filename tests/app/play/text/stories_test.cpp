@@ -11,6 +11,7 @@
 #include "tests/app/play/text/lecture.h"
 #include "tests/golden.h"
 #include "tests/sim/varied_run.h"
+#include "tests/sweep.h"
 
 namespace {
 
@@ -93,7 +94,7 @@ TEST(Stories, have_the_stored_transcripts) {
 }
 
 TEST(Stories, have_about_the_same_stops_for_any_seed) {
-    for (std::uint64_t seed = 1; seed <= sim::testing::run_count(30); ++seed) {
+    for (std::uint64_t seed = 1; seed <= tests::run_count(8, 30); ++seed) {
         SCOPED_TRACE("seed " + std::to_string(seed));
         const FiveStories stories = tell_five_stories(lecture_with_seed(seed));
         // The further stops of an election are those of a rival, which times out and later gives up.

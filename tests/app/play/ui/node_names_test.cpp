@@ -9,6 +9,7 @@
 #include "render/figures/picture.h"
 #include "tests/app/interface.h"
 #include "tests/sim/varied_run.h"
+#include "tests/sweep.h"
 
 namespace app_tests {
 namespace {
@@ -106,7 +107,7 @@ TEST(NamedRuns, call_no_node_by_its_letter_in_either_language) {
     for (const char* code : {"en", "zh"}) {
         const app::Language& language = languages().get(code, numbered_names());
         std::set<std::string> texts;
-        for (std::uint64_t run = 0; run < sim::testing::run_count(20); ++run)
+        for (std::uint64_t run = 0; run < tests::run_count(3, 20); ++run)
             add_texts_of_random_run(++seed, language, texts);
         EXPECT_THAT(texts, testing::Contains(testing::HasSubstr("n2 ")));
         for (const std::string& text : texts)

@@ -7,6 +7,7 @@
 
 #include "tests/app/common_steps.h"
 #include "tests/app/interface.h"
+#include "tests/sweep.h"
 
 namespace {
 
@@ -27,6 +28,7 @@ std::vector<PanelScreen> screens() {
             for (const int percent : {100, 150})
                 all.push_back({size, language.code, percent});
         }
+        if (!tests::is_long()) break; // the smallest window is the hardest to fit into
     }
     return all;
 }

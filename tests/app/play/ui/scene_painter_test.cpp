@@ -10,6 +10,7 @@
 
 #include "render/paint/paint.h"
 #include "tests/app/interface.h"
+#include "tests/sweep.h"
 
 namespace {
 
@@ -53,7 +54,7 @@ TEST(ScenePainter, follows_shapes_that_are_added_changed_and_removed_anywhere) {
     render::Scene scene;
     std::generate_n(std::back_inserter(scene.shapes), 100, any_box);
     ui.in_frame([&] {
-        for (int edit = 0; edit < 400; ++edit) {
+        for (int edit = 0; edit < tests::by_size(100, 400); ++edit) {
             const auto at = scene.shapes.begin() + static_cast<std::ptrdiff_t>(random() % scene.shapes.size());
             switch (random() % 6) {
                 case 0: scene.shapes.insert(at, any_box()); break;

@@ -9,6 +9,7 @@
 #include "raft/lesson/selector.h"
 #include "tests/app/play/ui/lesson/lesson_helpers.h"
 #include "tests/picture/scene_checks.h"
+#include "tests/sweep.h"
 
 namespace {
 
@@ -368,8 +369,9 @@ render::Rect on_screen(const render::Rect& on_stage, const app::FrameMemory& mem
 }
 
 TEST_P(EveryLessonInTheWindow, card_never_covers_highlighted_items) {
-    for (const ImVec2 size : {ImVec2{1024, 640}, ImVec2{1600, 1000}, ImVec2{2560, 1440}}) {
-        for (const bool both_languages : {false, true}) {
+    constexpr std::array kWindowSizes{ImVec2{1024, 640}, ImVec2{1600, 1000}, ImVec2{2560, 1440}};
+    for (const ImVec2 size : tests::in_turn(kWindowSizes, GetParam())) {
+        for (const bool both_languages : tests::in_turn(std::array{false, true}, GetParam())) {
             app_tests::Setup options = setup();
             options.settings.both_languages = both_languages;
             options.settings.reduced_motion = true; // the camera moves instantly
@@ -395,10 +397,10 @@ TEST_P(EveryLessonInTheWindow, card_never_covers_highlighted_items) {
     }
 }
 
-TEST_P(EveryLessonInTheWindow, switching_language_changes_only_the_text_at_every_step) {
+TEST_P(EveryLessonInTheWindow, switching_language_changes_only_the_text) {
     Interface ui(setup());
     const std::size_t steps = lesson_of(ui).lesson().steps.size();
-    for (std::size_t step = 0; step < steps; ++step) {
+    for (std::size_t step = 0; step < std::min(steps, tests::by_size<std::size_t>(3, steps)); ++step) {
         finish_step_with_enter(ui);
         const std::uint64_t digest = sim::digest(ui.world());
         const auto ids = ui.ids();

@@ -3,6 +3,7 @@
 
 #include "app/play/commands/command_table.h"
 #include "tests/app/play/ui/lesson/lesson_helpers.h"
+#include "tests/sweep.h"
 
 namespace {
 
@@ -189,10 +190,10 @@ TEST(LessonKeys, a_hidden_why_tab_opens_until_it_is_closed_or_the_step_changes) 
     EXPECT_TRUE(ui.view_state().tabs.empty());
 }
 
-TEST(LessonKeys, why_works_in_every_step_of_every_lesson) {
+TEST(LessonKeys, why_works_throughout_every_lesson) {
     for (const std::string& name : app_tests::shipped_names("lessons")) {
         Interface ui({.scenario = {}, .settings = {}, .size = {1280, 720}, .lesson = name});
-        for (std::size_t step = 0; step < lesson_of(ui).lesson().steps.size(); ++step) {
+        for (std::size_t step = 0; step < lesson_of(ui).lesson().steps.size(); step += tests::by_size(4, 1)) {
             SCOPED_TRACE(name + ", step " + std::to_string(step + 1));
             ui.program().apply(app::GoToStep{step});
             ui.run_frames(1);

@@ -11,6 +11,7 @@
 #include "tests/app/interface.h"
 #include "tests/app/practice/practice_helpers.h"
 #include "tests/sim/varied_run.h"
+#include "tests/sweep.h"
 
 namespace {
 
@@ -141,7 +142,6 @@ app_tests::Setup paused(file::Scenario scenario, sim::Time at) {
 
 class StepsOfScenario : public testing::TestWithParam<std::string> {};
 
-// By default, only the first steps of each scenario are checked. A larger RAFTARIUM_RUNS, such as 100, checks more.
 TEST_P(StepsOfScenario, show_each_cause_first_and_never_jump) {
     const auto path = app_tests::assets() / "scenarios" / (GetParam() + ".json");
     const auto scenario = std::get<file::Scenario>(app::open_file(path.string()));
@@ -150,7 +150,7 @@ TEST_P(StepsOfScenario, show_each_cause_first_and_never_jump) {
     for (const sim::Time start : {last_input / 3, last_input}) {
         ui.pause_at(start);
         ui.run_frames(30);
-        for (std::uint64_t step = 0; step < sim::testing::run_count(3) && !HasFailure(); ++step)
+        for (std::uint64_t step = 0; step < tests::run_count(1, 3) && !HasFailure(); ++step)
             watch_step(ui);
     }
 }
@@ -159,7 +159,7 @@ INSTANTIATE_TEST_SUITE_P(Shipped, StepsOfScenario, testing::ValuesIn(app_tests::
                          [](const auto& test) { return app_tests::test_name(test.param); });
 
 TEST(StepMotion, steps_of_random_runs_show_each_cause_first_and_never_jump) {
-    for (std::uint64_t seed = 1; seed <= sim::testing::run_count(20) && !HasFailure(); ++seed) {
+    for (std::uint64_t seed = 1; seed <= tests::run_count(4, 20) && !HasFailure(); ++seed) {
         SCOPED_TRACE("seed " + std::to_string(seed));
         const sim::testing::VariedRun run = sim::testing::RunGenerator(seed).generate();
         Interface ui(paused({.config = run.config, .inputs = run.inputs}, run.moment / 2));

@@ -1,0 +1,27 @@
+# The program draws the same with OpenGL 3.1, and uses Mesa's software renderer if the driver is older.
+command -v xvfb-run >/dev/null || exit 77
+[ -n "${HAS_OWN_DISPLAY:-}" ] || HAS_OWN_DISPLAY=1 exec xvfb-run -a -s '-screen 0 800x600x24 -noreset' bash "$0" "$@"
+# shellcheck source=tests/program/expectations.bash
+source "$(dirname "$0")/expectations.bash"
+export XDG_CONFIG_HOME=$PWD XDG_STATE_HOME=$PWD
+unset WAYLAND_DISPLAY
+
+# draw NAME [OPENGL_VERSION]: saves a picture of the window, and one without a display. The scenario comes from a pipe, which can be
+# read only once.
+draw() (
+    [ $# = 1 ] || export MESA_GL_VERSION_OVERRIDE=$2
+    "$program" <(cat "$scenarios/story.json") --at 900 --picture "window-$1.png" 2>"window-$1.err"
+    DISPLAY='' "$program" shot <(cat "$scenarios/story.json") --at 900 --size 640x360 --out "shot-$1.png" 2>"shot-$1.err"
+)
+
+draw usual
+draw old 3.1
+draw too-old 2.1
+for kind in window shot; do
+    same "$kind-usual.png" "$kind-old.png"
+    same "$kind-usual.png" "$kind-too-old.png"
+    ! grep raftarium "$kind-usual.err" "$kind-old.err" || fail "$kind: the program complains about a driver that suffices"
+    [ "$(grep -c raftarium "$kind-too-old.err")" = 1 ] || fail "$kind: expected one line: $(cat "$kind-too-old.err")"
+    has "$kind-too-old.err" "using Mesa's software renderer"
+done
+finish
