@@ -34,11 +34,20 @@ function(raftarium_append_linked target result)
   set(${result} ${${result}} PARENT_SCOPE)
 endfunction()
 
+if(CMAKE_BUILD_TYPE STREQUAL Develop)
+  add_library(optimised_templates OBJECT ${CMAKE_CURRENT_LIST_DIR}/optimised_templates.cpp)
+  target_link_libraries(optimised_templates PRIVATE raftarium_options)
+  raftarium_keep_fast(optimised_templates)
+endif()
+
 # raftarium_executable(NAME OBJECT_LIBRARY): a program of these objects and of the libraries that they link so far.
 # The linker keeps the first copy of an inline function or a template, so the optimised objects come first.
 function(raftarium_executable name objects)
   raftarium_append_linked(${objects} linked)
   add_executable(${name})
+  if(TARGET optimised_templates)
+    target_sources(${name} PRIVATE $<TARGET_OBJECTS:optimised_templates>)
+  endif()
   foreach(library ${linked})
     get_target_property(is_fast ${library} RAFTARIUM_IS_FAST)
     if(is_fast)

@@ -12,7 +12,8 @@ raftarium_library(raft_history SOURCES ${history} LINKS raft_check)
 raftarium_library(raft_why SOURCES ${why} LINKS raft_history)
 raftarium_library(raft_file SOURCES ${file} LINKS raft_sim nlohmann_json::nlohmann_json
   FAST ${file_text} file/scenario/fingerprint.cpp) # each autosave hashes all logs
-raftarium_library(raft_lesson SOURCES ${lesson} LINKS raft_file raft_why)
+raftarium_library(raft_lesson SOURCES ${lesson} LINKS raft_file raft_why
+  FAST lesson/lesson_json.cpp lesson/task_json.cpp lesson/field_readers.cpp lesson/texts.cpp) # each start reads the challenges
 raftarium_library(raft_lab SOURCES ${lab} LINKS raft_lesson)
 raftarium_library(raft_explore SOURCES ${explore} LINKS raft_lesson)
 raftarium_library(raft_practice SOURCES ${practice} LINKS raft_explore FAST practice/logs.cpp practice/possibility.cpp)

@@ -64,7 +64,7 @@ void expect_state_matches_log(const sim::World& world) {
 class Schedules : public ::testing::TestWithParam<std::uint64_t> {};
 
 TEST_P(Schedules, with_all_rules_are_safe_then_live) {
-    for (std::uint64_t seed = GetParam(); seed < tests::run_count(800, 7'500); seed += kShards) {
+    for (std::uint64_t seed = GetParam(); seed < tests::run_count(400, 7'500); seed += kShards) {
         SCOPED_TRACE("schedule " + std::to_string(seed));
         const Schedule schedule = random_schedule(seed);
         WorldInvariants invariants(sim::make_world(schedule.config));

@@ -148,8 +148,8 @@ void expect_agreement_with_explorer(const explore::Bounds& bounds) {
 }
 
 TEST(Possibility, agrees_with_the_explorer_on_all_small_cases) {
-    expect_agreement_with_explorer({.nodes = 3, .terms = tests::by_size<raft::Term>(2, 3), .log = 1, .crashes = true});
-    expect_agreement_with_explorer({.nodes = 3, .terms = 3, .log = 2});
+    expect_agreement_with_explorer({.nodes = 3, .terms = 3, .log = 1, .crashes = true});
+    expect_agreement_with_explorer({.nodes = 3, .terms = tests::by_size<raft::Term>(2, 3), .log = 2});
 }
 
 TEST(SafeEntries, are_not_those_that_leaders_can_endanger_by_overwriting_others) {

@@ -191,7 +191,7 @@ def main():
     problems += [f"--help does not list {flag}" for flag in sorted(FLAGS.keys() - listed - hidden)]
 
     told, tells = os.pipe()
-    with subprocess.Popen(["Xvfb", "-screen", "0", "1600x1000x24", "-noreset", "-displayfd", str(tells)], pass_fds=[tells],
+    with subprocess.Popen(["Xvfb", "-screen", "0", "1280x720x24", "-noreset", "-displayfd", str(tells)], pass_fds=[tells],
                           stderr=subprocess.DEVNULL) as server:
         os.close(tells)
         display = ":" + os.read(told, 16).decode().strip()

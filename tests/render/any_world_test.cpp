@@ -11,6 +11,7 @@
 #include "render/timeline/timeline_scene.h"
 #include "tests/picture/scene_checks.h"
 #include "tests/render/worlds.h"
+#include "tests/sweep.h"
 
 namespace render {
 namespace {
@@ -112,7 +113,7 @@ TEST_P(AnyWorld, picture_matches_world_and_is_readable) {
         sim::Config config = render_tests::config(nodes, seed == 6 ? sim::TimeMode::Manual : sim::TimeMode::Timed);
         config.seed = seed;
         history::Run run(config, inputs);
-        for (sim::Time at = 0; at <= ms(1600); at += ms(37)) {
+        for (sim::Time at = 0; at <= ms(1600); at += ms(tests::by_size(111, 37))) {
             const sim::World& world = run.at(at);
             View view = render_tests::view(random.chance(50) ? "zh" : "en", random.chance(50));
             view.highlighted = {Target(NodeTarget{0}), Target(EntryTarget{0, 1}), PartTarget{0, NodePart::Log}};

@@ -11,6 +11,7 @@
 #include "render/timeline/timeline_scene.h"
 #include "tests/picture/scene_checks.h"
 #include "tests/render/worlds.h"
+#include "tests/sweep.h"
 
 namespace render {
 namespace {
@@ -68,7 +69,7 @@ TEST_P(Presenting, text_is_readable_from_the_last_row) {
     history::Run run(render_tests::config(nodes()), busy_inputs(nodes()));
     for (const char* language : {"en", "zh"}) {
         const View presenting_view = view(language);
-        for (sim::Time at = 0; at <= ms(800); at += ms(37)) {
+        for (sim::Time at = 0; at <= ms(800); at += ms(tests::by_size(111, 37))) {
             // With and without a narration.
             for (const char* narration_text :
                  {"",

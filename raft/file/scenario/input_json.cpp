@@ -239,7 +239,9 @@ ParsedInput read_input(const Field& field, int nodes, InputSyntax syntax) {
     const Fields fields(field);
     ParsedInput parsed;
     const Field kind = fields["do"];
-    const std::string name = kind.name(expected_input_names());
+    // The list of expected names is built only for an error, because that takes longer than reading the input.
+    const bool is_text = kind.present() && std::holds_alternative<std::string>(kind.value()->value);
+    const std::string name = is_text ? kind.name({}) : std::string();
     const bool known = sim::any_input_kind([&]<class InputType>(const InputType*) {
         if (name != sim::InputSchema<InputType>::kName) return false;
         if constexpr (!std::is_same_v<InputType, sim::SetTiming>) {

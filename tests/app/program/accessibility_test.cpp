@@ -10,6 +10,7 @@
 #include "app/program/features.h"
 #include "tests/app/interface.h"
 #include "tests/app/practice/practice_helpers.h"
+#include "tests/sweep.h"
 
 namespace {
 
@@ -92,8 +93,9 @@ TEST_P(AccessibilityIn, every_control_of_every_screen_and_its_menus_has_a_name) 
                                    "topic=core",       "exam=practice"};
     for (const app::Place& place : app::places())
         pages.push_back("place=" + place.id);
-    for (const bool is_phone : {false, true}) {
-        for (const std::string& page : pages) {
+    std::size_t turn = std::string_view(GetParam()) == "en" ? 0 : 1; // each page gets both kinds of screen
+    for (const std::string& page : pages) {
+        for (const bool is_phone : tests::in_turn(std::array{false, true}, turn++)) {
             Interface ui(setup(page, is_phone));
             ASSERT_FALSE(ui.overlays().notice && ui.overlays().notice->is_error) << page;
             expect_named_controls(ui, page);

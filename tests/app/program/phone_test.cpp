@@ -18,6 +18,7 @@ using app_tests::Interface;
 using app_tests::kTouchSize;
 
 constexpr std::array<ImVec2, 5> kScreens{ImVec2{393, 660}, {412, 785}, {915, 340}, {683, 325}, {360, 640}};
+constexpr std::array kLanguages{"en", "zh"};
 
 Interface phone_interface(ImVec2 size, const std::string& lesson = {}, const char* language = "en") {
     return Interface({.scenario = app_tests::quiet_scenario(),
@@ -37,8 +38,9 @@ bool is_tappable_within(Interface& ui, std::string_view id, const ImRect& within
 }
 
 TEST(Phone, shows_dialog_buttons_without_scrolling) {
+    std::size_t turn = 0;
     for (const ImVec2 size : kScreens) {
-        for (const char* language : {"en", "zh"}) {
+        for (const char* language : tests::in_turn(kLanguages, turn++)) {
             for (const app::Dialog dialog : {app::Dialog::NewCluster, app::Dialog::Timing, app::Dialog::RunUntil,
                                              app::Dialog::Film, app::Dialog::Open, app::Dialog::Save}) {
                 Interface ui = phone_interface(size, {}, language);
@@ -138,8 +140,9 @@ TEST(Phone, shows_the_followers_table_when_a_step_refers_to_it) {
     const app_tests::TempFolder folder;
     const std::string path = (folder.path() / "inspector.json").string();
     std::ofstream(path) << text;
+    std::size_t turn = 0;
     for (const ImVec2 size : kScreens) {
-        for (const char* language : {"en", "zh"}) {
+        for (const char* language : tests::in_turn(kLanguages, turn++)) {
             Interface ui = phone_interface(size, "log-matching", language);
             ui.apply(app::OpenLesson{path, {}});
             int steps = 0;
@@ -160,8 +163,9 @@ TEST(Phone, shows_the_followers_table_when_a_step_refers_to_it) {
 }
 
 TEST(Phone, text_can_be_enlarged_and_controls_stay_on_screen) {
+    std::size_t turn = 0;
     for (const ImVec2 size : kScreens) {
-        for (const char* language : {"en", "zh"}) {
+        for (const char* language : tests::in_turn(kLanguages, turn++)) {
             Interface ui = phone_interface(size, "walkthrough", language);
             const float before = ImGui::GetStyle().FontSizeBase;
             ui.apply(app::TextLarger{});

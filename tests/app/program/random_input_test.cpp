@@ -82,7 +82,7 @@ TEST_P(RandomInput, leaves_the_run_valid) {
     const unsigned seed = GetParam();
     Interface ui({.scenario = app_tests::quiet_scenario(kNodes[seed % kNodes.size()]), .size = {1280, 720}});
     Monkey monkey(seed, ui);
-    for (std::uint64_t i = 0; i < tests::run_count(75, 600); ++i) {
+    for (std::uint64_t i = 0; i < tests::run_count(50, 600); ++i) {
         // The file dialogs have their own tests, and a very long run would take too long to check.
         if (ui.overlays().dialog != app::Dialog::None) ui.program().apply(app::ShowDialog{});
         if (ui.session().now() > 30 * sim::kSecond) ui.program().apply(app::GoToStart{});
@@ -98,7 +98,7 @@ TEST_P(RandomInput, leaves_the_lesson_valid) {
     Interface ui({.scenario = {}, .size = {1280, 720}, .lesson = kLessons[seed % kLessons.size()]});
     ui.program().apply(app::GoToStep{seed * 9});
     Monkey monkey(seed, ui);
-    for (std::uint64_t i = 0; i < tests::run_count(50, 400); ++i) {
+    for (std::uint64_t i = 0; i < tests::run_count(30, 400); ++i) {
         if (ui.overlays().dialog != app::Dialog::None) ui.program().apply(app::ShowDialog{});
         if (ui.session().now() > 30 * sim::kSecond) ui.program().apply(app::ReturnToLesson{});
         if (ui.session().now() > 30 * sim::kSecond) ui.program().apply(app::GoToStart{});

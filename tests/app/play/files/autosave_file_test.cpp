@@ -15,6 +15,7 @@
 #include "raft/file/scenario/input_json.h"
 #include "tests/app/interface.h"
 #include "tests/milliseconds.h"
+#include "tests/sweep.h"
 
 namespace {
 
@@ -140,7 +141,7 @@ TEST_F(AutosaveFileTest, truncation_inside_an_input_never_yields_a_different_inp
         kinds.insert(verbose.index());
     ASSERT_EQ(kinds.size(), std::variant_size_v<sim::Input>) << "one of each kind";
     for (const sim::Input& verbose : verbose_inputs()) {
-        for (const bool in_branch : {false, true}) {
+        for (const bool in_branch : tests::in_turn(std::array{false, true}, verbose.index())) {
             file::Scenario saved = scenario(3);
             if (in_branch) {
                 saved.branches.push_back({"other", 0, 5, scenario(3).inputs});

@@ -400,7 +400,7 @@ TEST_P(EveryLessonInTheWindow, card_never_covers_highlighted_items) {
 TEST_P(EveryLessonInTheWindow, switching_language_changes_only_the_text) {
     Interface ui(setup());
     const std::size_t steps = lesson_of(ui).lesson().steps.size();
-    for (std::size_t step = 0; step < std::min(steps, tests::by_size<std::size_t>(3, steps)); ++step) {
+    for (std::size_t step = 0; step < std::min(steps, tests::by_size<std::size_t>(2, steps)); ++step) {
         finish_step_with_enter(ui);
         const std::uint64_t digest = sim::digest(ui.world());
         const auto ids = ui.ids();

@@ -193,7 +193,7 @@ TEST(LessonKeys, a_hidden_why_tab_opens_until_it_is_closed_or_the_step_changes) 
 TEST(LessonKeys, why_works_throughout_every_lesson) {
     for (const std::string& name : app_tests::shipped_names("lessons")) {
         Interface ui({.scenario = {}, .settings = {}, .size = {1280, 720}, .lesson = name});
-        for (std::size_t step = 0; step < lesson_of(ui).lesson().steps.size(); step += tests::by_size(4, 1)) {
+        for (std::size_t step = 0; step < lesson_of(ui).lesson().steps.size(); step += tests::by_size(6U, 1U)) {
             SCOPED_TRACE(name + ", step " + std::to_string(step + 1));
             ui.program().apply(app::GoToStep{step});
             ui.run_frames(1);

@@ -147,7 +147,7 @@ TEST_P(StepsOfScenario, show_each_cause_first_and_never_jump) {
     const auto scenario = std::get<file::Scenario>(app::open_file(path.string()));
     Interface ui(paused(scenario, 0));
     const sim::Time last_input = scenario.inputs.empty() ? 0 : scenario.inputs.back().at;
-    for (const sim::Time start : {last_input / 3, last_input}) {
+    for (const sim::Time start : tests::in_turn(std::array{last_input / 3, last_input}, GetParam())) {
         ui.pause_at(start);
         ui.run_frames(30);
         for (std::uint64_t step = 0; step < tests::run_count(1, 3) && !HasFailure(); ++step)
