@@ -1,4 +1,4 @@
-// 7,500 random fault schedules: Raft is safe during the faults, and makes progress after them.
+// Random fault schedules: Raft is safe during the faults, and makes progress after them.
 #include "raft/check/schedules.h"
 
 #include <gtest/gtest.h>
