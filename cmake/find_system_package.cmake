@@ -2,7 +2,7 @@
 # only through PATH. conda puts its folder first in PATH, and its libraries do not fit those of the system. CMAKE_PREFIX_PATH,
 # NAME_ROOT and NAME_DIR come first, as usual.
 macro(raftarium_find_package name version)
-  # CMake remembers what it has found. That is searched again unless the user gave it, or it was found without PATH.
+  # CMake remembers what it has found. Repeat the search, unless the user named the folder or it was found without PATH.
   get_property(package_origin CACHE ${name}_DIR PROPERTY HELPSTRING)
   set(previous_package "")
   if(package_origin MATCHES "^The directory containing" AND NOT RAFTARIUM_${name}_FOUND_WITHOUT_PATH)

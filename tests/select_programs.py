@@ -37,7 +37,7 @@ def folder_of(name: str) -> str:
 
 def known_folders(build: str, pattern: str) -> set[str]:
     """Returns the folders of the matching tests that ctest knows already."""
-    command = ["ctest", "--test-dir", build, "--show-only", "-R", pattern]
+    command = ["ctest", "--test-dir", build, "-C", "shards", "--show-only", "-R", pattern]
     listing = subprocess.run(command, stdout=subprocess.PIPE, encoding="utf-8", check=False).stdout
     return set(re.findall(r"^ *Test +#\d+: ([a-z]+)(?:\.|_tests_NOT_BUILT)", listing, re.MULTILINE))
 

@@ -62,7 +62,7 @@ Page::Page(Startup startup) : program_(std::move(startup)) {
     io.IniFilename = nullptr;
     io.BackendFlags |= ImGuiBackendFlags_HasMouseCursors;
     reload_fonts();
-    ImGui_ImplOpenGL3_Init(kShaderVersion);
+    ImGui_ImplOpenGL3_Init(shader_version());
     script::connect_clipboard();
     script::connect_input_method();
     wake();

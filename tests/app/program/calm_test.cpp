@@ -4,7 +4,6 @@
 #include <imgui_internal.h>
 
 #include "tests/app/interface.h"
-#include "tests/sweep.h"
 
 namespace app_tests {
 namespace {
@@ -104,7 +103,7 @@ TEST(Calm, play_shows_at_most_fourteen_controls) {
 
 TEST(Calm, a_lesson_shows_at_most_six_controls_and_its_answers) {
     Interface ui({.size = {1280, 720}});
-    for (const std::string& name : tests::by_size({"walkthrough"}, shipped_names("lessons"))) {
+    for (const std::string& name : shipped_names("lessons")) {
         ui.apply(app::OpenLink{"#lesson=" + name});
         for (;; ui.program().apply(app::ContinueLesson{})) {
             ui.run_frames(1);

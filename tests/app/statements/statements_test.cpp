@@ -18,8 +18,8 @@ namespace {
 // These runs must produce every statement that is not marked as rare.
 constexpr std::uint64_t kLongRunCount = 300;
 
-// The short size plays the first seeds, which select the lessons and the flaws, and then these. They were chosen so
-// that it produces the same statements as the long size.
+// The short size plays one seed for each lesson and each flaw, and then these. They produce the remaining statements of
+// the long size, including the rare ones.
 constexpr auto kProductiveSeeds = std::to_array<std::uint64_t>(
     {47,  48,  62,  76,  81,  83,  84,  87,  92,  98,  99,  100, 101, 102, 110, 114, 126, 127, 133, 135,
      139, 147, 150, 151, 155, 157, 158, 160, 163, 172, 175, 176, 180, 185, 189, 195, 201, 205, 207, 209,
@@ -34,7 +34,7 @@ std::vector<explore::Flaw> flaws_with_counterexample() {
     return flaws;
 }
 
-// The first numbers take each counterexample at its end, and the others take one at a random time.
+// Checks each counterexample first at its end, and with later numbers at random times.
 void check_counterexample(std::uint64_t number, FindingsByKey& findings) {
     const std::vector<explore::Flaw> flaws = flaws_with_counterexample();
     const auto path =
@@ -76,10 +76,15 @@ std::set<std::string> missing_statements(const FindingsByKey& findings) {
     return missing;
 }
 
-void check_short_sweep(FindingsByKey& findings) {
+std::set<std::uint64_t> seeds_of_short_sweep() {
     std::set<std::uint64_t> seeds(kProductiveSeeds.begin(), kProductiveSeeds.end());
     for (std::uint64_t seed = 1; seed <= std::max(shipped_names("lessons").size(), explore::all_flaws().size()); ++seed)
         seeds.insert(seed);
+    return seeds;
+}
+
+void check_short_sweep(FindingsByKey& findings) {
+    const std::set<std::uint64_t> seeds = seeds_of_short_sweep();
     for (const std::uint64_t seed : seeds)
         check_seed(seed, findings);
     // After a change, the list may lack a seed. That makes the test slower, and must not make it fail.
@@ -93,8 +98,15 @@ void check_short_sweep(FindingsByKey& findings) {
 }
 
 void check_long_sweep(FindingsByKey& findings) {
-    for (std::uint64_t seed = 1; seed <= kLongRunCount * tests::long_factor(); ++seed)
+    const std::set<std::uint64_t> short_seeds = seeds_of_short_sweep();
+    for (const std::uint64_t seed : short_seeds)
         check_seed(seed, findings);
+    for (std::uint64_t seed = 1; seed <= kLongRunCount * tests::long_factor(); ++seed) {
+        if (short_seeds.contains(seed)) continue;
+        const std::size_t known_count = findings.size();
+        check_seed(seed, findings);
+        if (findings.size() > known_count) std::cout << "add " << seed << " to kProductiveSeeds\n";
+    }
     for (const auto& [key, text] : marker_catalog().all()) {
         if (registry().is_rare(key) && !findings.contains(key)) std::cout << "no run produced the rare " << key << "\n";
     }

@@ -40,7 +40,9 @@ TEST_P(ShippedPlan, shows_the_same_screens_each_time_in_both_directions) {
     std::vector<std::string> reversed(forward.rbegin(), forward.rend());
     std::erase_if(reversed, testing::Matches(HasSubstr("Predict:")));
     EXPECT_EQ(backward, reversed);
-    if (tests::is_long() || std::string_view(GetParam()) == "45") {
+    const bool is_shorter_plan =
+        std::string_view(GetParam()) == "45"; // it suffices for a second pass in the short size
+    if (tests::is_long() || is_shorter_plan) {
         EXPECT_EQ(click_through(ui, ImGuiKey_PageDown), forward);
         EXPECT_EQ(click_through(ui, ImGuiKey_PageUp), backward);
     }

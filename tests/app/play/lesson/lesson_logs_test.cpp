@@ -108,9 +108,12 @@ class StepWindow : public testing::TestWithParam<std::string> {};
 
 TEST_P(StepWindow, shows_what_each_text_and_question_names) {
     const std::set<std::string> never_folded{"log-repair", "walkthrough", "old-term-commit", "nine-nodes"};
-    std::vector<ImVec2> sizes{{393, 660}, {683, 325}, {1280, 720}};
-    if (never_folded.contains(GetParam())) sizes.insert(sizes.end(), {{1024, 640}, {2560, 1440}});
-    for (const ImVec2 size : tests::in_turn(sizes, GetParam())) {
+    std::vector<ImVec2> sizes = tests::in_turn(std::vector<ImVec2>{{393, 660}, {683, 325}, {1280, 720}}, GetParam());
+    if (never_folded.contains(GetParam())) {
+        sizes.emplace_back(1024, 640);
+        if (tests::is_long()) sizes.emplace_back(2560, 1440);
+    }
+    for (const ImVec2 size : sizes) {
         const bool phone = size.x < 1000;
         const bool may_fold = phone || !never_folded.contains(GetParam());
         Interface ui({.scenario = {},
