@@ -10,6 +10,11 @@ from selenium.webdriver.common.action_chains import ActionChains
 from firefox import SITE, Firefox
 
 STAGE = "JSON.parse(raftarium.UTF8ToString(call('stage', page, devicePixelRatio)))"
+FAST_CHROMIUM = (
+    # Mesa's software renderer draws a frame in half the time of Chromium's own.
+    "--use-angle=gl", "--enable-gpu", "--ignore-gpu-blocklist",
+    # Each start would otherwise prepare pages and processes that no test uses.
+    "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,SpareRendererForSitePerProcess")
 
 
 class Page:
@@ -26,7 +31,7 @@ class Page:
         options = webdriver.ChromeOptions()
         options.binary_location = shutil.which("chromium") or ""
         as_root = ["--no-sandbox"] if hasattr(os, "geteuid") and os.geteuid() == 0 else []
-        for argument in (*as_root, f"--host-resolver-rules=MAP {SITE} 127.0.0.1", "--headless=new", "--use-angle=swiftshader", "--enable-unsafe-swiftshader",
+        for argument in (*as_root, *FAST_CHROMIUM, f"--host-resolver-rules=MAP {SITE} 127.0.0.1", "--headless=new",
                          "--disable-background-networking", "--disable-component-update", "--disable-sync", "--no-first-run"):
             options.add_argument(argument)
         options.set_capability("goog:loggingPrefs", {"browser": "ALL"})
