@@ -71,7 +71,8 @@ class Setup(unittest.TestCase):
         (self.bin / "sort").unlink()
         self.provide("sort", f'[[ $LC_ALL == C ]] || set -- -d -f "$@"; LC_ALL=C exec {shutil.which("sort")} "$@"')
         self.provide("comm", f'LC_ALL=C exec {shutil.which("comm")} --check-order "$@"')
-        self.provide("dpkg-query", r"printf '%s installed\n' libc-bin libcap2 $(sed 's/#.*//' third_party/packages.txt)")
+        packages = "libc-bin libcap2 $(sed 's/#.*//' third_party/packages.txt)"
+        self.provide("dpkg-query", rf"printf '%s installed\n' {packages}")
         self.expect_build(LANG="en_US.UTF-8")
 
     def test_leaves_the_locale_to_the_programs_that_it_starts(self):
