@@ -6,17 +6,17 @@ source "$(dirname "$0")/expectations.bash"
 export XDG_CONFIG_HOME=$PWD XDG_STATE_HOME=$PWD
 unset WAYLAND_DISPLAY
 
-# draw NAME [OPENGL_VERSION]: saves a picture of the window, and one without a display. The scenario comes from a pipe, which can be
-# read only once.
-draw() (
-    [ $# = 1 ] || export MESA_GL_VERSION_OVERRIDE=$2
-    "$program" <(cat "$scenarios/story.json") --at 900 --picture "window-$1.png" 2>"window-$1.err"
-    DISPLAY='' "$program" shot <(cat "$scenarios/story.json") --at 900 --size 640x360 --out "shot-$1.png" 2>"shot-$1.err"
-)
+# window NAME and shot NAME save a picture, with and without a display. The scenario comes from a pipe, which can be read only once.
+window() { "$program" <(cat "$scenarios/story.json") --at 900 --picture "window-$1.png" 2>"window-$1.err"; }
+shot() { DISPLAY='' "$program" shot <(cat "$scenarios/story.json") --at 900 --size 640x360 --out "shot-$1.png" 2>"shot-$1.err"; }
 
-draw usual
-draw old 3.1
-draw too-old 2.1
+window usual
+shot usual
+MESA_GL_VERSION_OVERRIDE=3.1 window old
+MESA_GL_VERSION_OVERRIDE=3.1 shot old
+MESA_GL_VERSION_OVERRIDE=2.1 window too-old
+# Through EGL, Mesa 25 keeps an overridden version for its software renderer too. A missing driver stands in for an old one.
+GALLIUM_DRIVER=none shot too-old
 for kind in window shot; do
     same "$kind-usual.png" "$kind-old.png"
     same "$kind-usual.png" "$kind-too-old.png"
