@@ -88,7 +88,8 @@ json write_work(const Work& work) {
     return object;
 }
 
-// Gives the task's entry in the map `name` its value in `source`, or removes it if `source` has none.
+// Copies the entry of task `id` in the member `name` from `source` to `target`. If `source` has no such entry, it
+// removes that of `target`.
 void copy_entry(const json& source, json& target, const std::string& name, const std::string& id) {
     const json& entry = member_of(member_of(source, name), id);
     if (entry != member_of(member_of(target, name), id)) target[name].merge_patch({{id, entry}});

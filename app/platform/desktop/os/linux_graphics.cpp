@@ -139,7 +139,7 @@ Advice advice() {
 void retry_with_software_renderer(const std::function<bool()>& create_context) {
     const ScopedVariable software("LIBGL_ALWAYS_SOFTWARE", "1");
     const ScopedVariable vendor("__GLX_VENDOR_LIBRARY_NAME", "mesa");
-    // If the user has set these, they are meant for the driver that has failed.
+    // The user may have set these two for the driver that has failed. They must not limit the software renderer.
     const ScopedVariable driver("GALLIUM_DRIVER", nullptr);
     const ScopedVariable version("MESA_GL_VERSION_OVERRIDE", nullptr);
     if (!create_context()) return;
