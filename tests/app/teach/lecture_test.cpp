@@ -40,9 +40,8 @@ TEST_P(ShippedPlan, shows_the_same_screens_each_time_in_both_directions) {
     std::vector<std::string> reversed(forward.rbegin(), forward.rend());
     std::erase_if(reversed, testing::Matches(HasSubstr("Predict:")));
     EXPECT_EQ(backward, reversed);
-    const bool is_shorter_plan =
-        std::string_view(GetParam()) == "45"; // it suffices for a second pass in the short size
-    if (tests::is_long() || is_shorter_plan) {
+    // The short size makes a second pass only through the plan of 45 minutes.
+    if (tests::is_long() || std::string_view(GetParam()) == "45") {
         EXPECT_EQ(click_through(ui, ImGuiKey_PageDown), forward);
         EXPECT_EQ(click_through(ui, ImGuiKey_PageUp), backward);
     }
