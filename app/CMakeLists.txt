@@ -78,7 +78,7 @@ target_link_libraries(app_cli PRIVATE app_version)
 
 file(GLOB desktop CONFIGURE_DEPENDS platform/desktop/*.cpp)
 add_library(app_desktop_os STATIC ${desktop_os})
-target_link_libraries(app_desktop_os PUBLIC app_os glad ${CMAKE_DL_LIBS})
+target_link_libraries(app_desktop_os PUBLIC app_os glad glfw ${CMAKE_DL_LIBS})
 raftarium_library(app_platform SOURCES ${platform} ${desktop} LINKS app_ui app_desktop_os imgui_glfw imgui_opengl3 glfw)
 
 add_library(app_main OBJECT main.cpp)

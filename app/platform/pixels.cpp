@@ -1,59 +1,16 @@
 #include "app/platform/pixels.h"
 
 #include <imgui.h>
-#include <imgui_impl_opengl3.h>
 
 #include <algorithm>
 #include <cstddef>
 
 #include "app/framework/ui/style.h"
-#include "app/platform/opengl.h"
+#include "app/platform/framebuffer.h"
+#include "app/platform/renderer.h"
 
 namespace app {
 namespace {
-
-// An offscreen framebuffer.
-class Framebuffer {
-  public:
-    Framebuffer(int width, int height) {
-        const ScopedBinding binding(0);
-        glGenFramebuffers(1, &id_);
-        glGenRenderbuffers(1, &color_);
-        glBindRenderbuffer(GL_RENDERBUFFER, color_);
-        glRenderbufferStorage(GL_RENDERBUFFER, GL_RGBA8, width, height);
-        glBindFramebuffer(GL_FRAMEBUFFER, id_);
-        glFramebufferRenderbuffer(GL_FRAMEBUFFER, GL_COLOR_ATTACHMENT0, GL_RENDERBUFFER, color_);
-        complete_ = glCheckFramebufferStatus(GL_FRAMEBUFFER) == GL_FRAMEBUFFER_COMPLETE;
-    }
-    Framebuffer(const Framebuffer&) = delete;
-    Framebuffer& operator=(const Framebuffer&) = delete;
-    ~Framebuffer() {
-        glDeleteRenderbuffers(1, &color_);
-        glDeleteFramebuffers(1, &id_);
-    }
-    bool complete() const { return complete_; }
-    GLuint id() const { return id_; }
-
-    // Binds a framebuffer for its lifetime, then restores the previous one.
-    class ScopedBinding {
-      public:
-        explicit ScopedBinding(GLuint id) {
-            glGetIntegerv(GL_FRAMEBUFFER_BINDING, &previous_);
-            glBindFramebuffer(GL_FRAMEBUFFER, id);
-        }
-        ScopedBinding(const ScopedBinding&) = delete;
-        ScopedBinding& operator=(const ScopedBinding&) = delete;
-        ~ScopedBinding() { glBindFramebuffer(GL_FRAMEBUFFER, static_cast<GLuint>(previous_)); }
-
-      private:
-        GLint previous_ = 0;
-    };
-
-  private:
-    GLuint id_ = 0;
-    GLuint color_ = 0;
-    bool complete_ = false;
-};
 
 // A separate ImGui context, so that the window's own frame is not disturbed.
 class SeparateImGui {
@@ -64,26 +21,26 @@ class SeparateImGui {
         io.IniFilename = nullptr;
         io.DisplaySize = {static_cast<float>(width), static_cast<float>(height)};
         io.DeltaTime = 1.0F / 60;
-        ready_ = ImGui_ImplOpenGL3_Init(shader_version());
-        if (ready_) fonts_ = load_fonts();
+        renderer_ = std::make_unique<Renderer>(preferred_redraw());
+        if (ready()) fonts_ = load_fonts();
     }
     SeparateImGui(const SeparateImGui&) = delete;
     SeparateImGui& operator=(const SeparateImGui&) = delete;
     ~SeparateImGui() {
         const ScopedContext current(context_);
-        if (ready_) ImGui_ImplOpenGL3_Shutdown();
+        renderer_.reset();
         ImGui::DestroyContext(context_);
     }
-    bool ready() const { return ready_; }
+    bool ready() const { return renderer_->is_ready(); }
 
-    void paint(std::span<const render::Scene> scenes) {
+    void paint(std::span<const render::Scene> scenes, render::Color background) {
         const ScopedContext current(context_);
-        ImGui_ImplOpenGL3_NewFrame();
+        renderer_->begin_frame();
         ImGui::NewFrame();
         for (const render::Scene& scene : scenes)
             render::paint(scene, *ImGui::GetBackgroundDrawList(), fonts_);
         ImGui::Render();
-        ImGui_ImplOpenGL3_RenderDrawData(ImGui::GetDrawData());
+        renderer_->draw(*ImGui::GetDrawData(), background);
     }
 
   private:
@@ -103,7 +60,7 @@ class SeparateImGui {
 
     ImGuiContext* context_;
     render::PaintFonts fonts_;
-    bool ready_ = false;
+    std::unique_ptr<Renderer> renderer_;
 };
 
 // OpenGL returns the lowest row first.
@@ -147,24 +104,19 @@ std::variant<std::unique_ptr<PixelPainter>, std::string> PixelPainter::create(in
         return "too large for OpenGL here, expected at most " + std::to_string(max_size) + " pixels a side";
     }
     std::unique_ptr<PixelPainter> painter(new PixelPainter(width, height, background));
-    if (!painter->resources_->framebuffer.complete())
+    if (!painter->resources_->framebuffer.is_complete())
         return "OpenGL gives no picture of this size, expected a smaller one";
     if (!painter->resources_->imgui.ready()) return "OpenGL does not start, expected a working driver";
     return painter;
 }
 
 void PixelPainter::paint(std::span<const render::Scene> scenes) {
-    const Framebuffer::ScopedBinding binding(resources_->framebuffer.id());
-    glViewport(0, 0, width_, height_);
-    glDisable(GL_SCISSOR_TEST);
-    const auto to_float = [](std::uint8_t value) { return static_cast<float>(value) / 255; };
-    glClearColor(to_float(background_.r), to_float(background_.g), to_float(background_.b), 1);
-    glClear(GL_COLOR_BUFFER_BIT);
-    resources_->imgui.paint(scenes);
+    const Framebuffer::ScopedBinding binding(resources_->framebuffer);
+    resources_->imgui.paint(scenes, background_);
 }
 
 void PixelPainter::read(std::vector<std::uint8_t>& pixels) const {
-    const Framebuffer::ScopedBinding binding(resources_->framebuffer.id());
+    const Framebuffer::ScopedBinding binding(resources_->framebuffer);
     read_framebuffer(width_, height_, pixels);
 }
 

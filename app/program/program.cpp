@@ -319,11 +319,14 @@ void Program::report_file_set_aside() {
     show_notice(overlays_, std::move(notice));
 }
 
+bool Program::is_working() const {
+    return !overlays_.is_blank && (film_ || (search_ && search_->is_running()) || screen().is_working());
+}
+
 double Program::seconds_until_change() const {
     if (overlays_.is_blank) return std::numeric_limits<double>::infinity();
-    const bool is_busy = film_ || (search_ && search_->is_running()) || course_.lacks_picture();
     const bool has_hover_changed = text_.symbols.hovered != text_.symbols.last_hovered;
-    if (is_busy || has_hover_changed) return 0;
+    if (is_working() || course_.lacks_picture() || has_hover_changed) return 0;
     return std::min({screen().seconds_until_change(), seconds_until_view_change(view_state_),
                      seconds_until_notice_expires(overlays_), text_.glossary.seconds_until_change(),
                      seconds_until_tooltip(), storage_.seconds_until_retry(), seconds_until_flush()});

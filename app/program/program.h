@@ -42,7 +42,9 @@ class Program {
     // Returns the seconds until the picture changes without input: 0 while something moves, infinity if nothing will
     // change.
     double seconds_until_change() const;
-    bool is_recording_film() const { return film_.has_value(); }
+    // Returns whether each frame advances a job whose result the user waits for, such as a film or an experiment.
+    // Frames must then go on at full rate, even if nobody sees them.
+    bool is_working() const;
 
     // Returns whether there is input that no frame has handled yet. If so, the next frame must follow immediately, and
     // the current one need not be painted.

@@ -27,16 +27,15 @@ bool is_visible(const Stroke& stroke) {
 
 // The number of segments with which the polygon stays within a tenth of a pixel of the circle. (ImGui's own choice has
 // a limit that is too low for big rings.)
-int segments_for(float radius, float fraction) {
-    const float full_circle_segments = kTurn / (2 * std::acos(1 - 0.1F / std::max(radius, 0.5F)));
-    return std::clamp(static_cast<int>(std::ceil(full_circle_segments * fraction)), 6, 512);
+int segments_for(float radius) {
+    const float segments = kTurn / (2 * std::acos(1 - 0.1F / std::max(radius, 0.5F)));
+    return std::clamp(static_cast<int>(std::ceil(segments)), 6, 512);
 }
 
-// Rotates the vector `arm` clockwise by `fraction` of a full turn in `segments` steps, and calls `visit` before each
+// Rotates the vector `arm` clockwise by `angle` radians, `segments` times, and calls `visit` before each
 // step. Each vector is computed from the previous one, because a sine per point would be most of the cost of a circle.
 template <class Visit>
-void for_each_rotation(Point arm, float fraction, int segments, Visit visit) {
-    const float angle = kTurn * fraction / static_cast<float>(segments);
+void for_each_rotation(Point arm, float angle, int segments, Visit visit) {
     const float sine = std::sin(angle);
     const float cosine = std::cos(angle);
     for (int i = 0; i < segments; ++i) {
@@ -77,7 +76,7 @@ class Painter {
 
     void operator()(const Circle& circle) {
         if (circle.radius < 0.5F) return; // less than a pixel
-        const int segments = segments_for(circle.radius + circle.stroke.width / 2, 1);
+        const int segments = segments_for(circle.radius + circle.stroke.width / 2);
         if (circle.fill.a > 0) {
             fill_below(circle, [&] { fill_disk(circle.center, circle.radius, circle.fill, segments); });
         }
@@ -102,7 +101,7 @@ class Painter {
         // Draw round ends.
         const float half = width_of(arc.stroke) / 2;
         for (const Point end : {path.front(), path.back()}) {
-            fill_disk(end, half, arc.stroke.color, segments_for(half, 1));
+            fill_disk(end, half, arc.stroke.color, segments_for(half));
         }
     }
 
@@ -169,7 +168,8 @@ class Painter {
 
     void set_circle_path(Point center, float radius, int segments) {
         draw_list_.PathClear();
-        for_each_rotation({radius, 0}, 1, segments, [&](Point arm) { draw_list_.PathLineTo(to_imgui(center + arm)); });
+        for_each_rotation({radius, 0}, kTurn / static_cast<float>(segments), segments,
+                          [&](Point arm) { draw_list_.PathLineTo(to_imgui(center + arm)); });
     }
 
     void fill_disk(Point center, float radius, Color color, int segments) {
@@ -220,12 +220,17 @@ class Painter {
         return stroke;
     }
 
+    // The points lie at fixed angles from the start. When a timer's ring drains, only the triangles at its end change,
+    // so that little has to be drawn again (damage.h).
     static std::vector<Point> arc_points(Point center, float radius, float from, float to) {
-        const int segments = segments_for(radius, to - from);
+        constexpr float kMinLastSegment = 0.25F; // as a share of the others; a tiny one would have no clear direction
+        const auto segments_per_turn = static_cast<float>(segments_for(radius));
+        const int segments =
+            std::max(1, static_cast<int>(std::ceil((to - from) * segments_per_turn - kMinLastSegment)));
         std::vector<Point> path;
         path.reserve(static_cast<std::size_t>(segments) + 1);
         const Point first{radius * std::sin(kTurn * from), -radius * std::cos(kTurn * from)};
-        for_each_rotation(first, to - from, segments, [&](Point arm) { path.push_back(center + arm); });
+        for_each_rotation(first, kTurn / segments_per_turn, segments, [&](Point arm) { path.push_back(center + arm); });
         path.push_back(center + Point{radius * std::sin(kTurn * to), -radius * std::cos(kTurn * to)});
         return path;
     }

@@ -152,7 +152,8 @@ file::Scenario quiet_scenario(int nodes) {
 Interface::Interface(Setup setup)
     : folder_(setup.folder.empty() ? temp_folder_.path() : setup.folder),
       imgui_(ImGui::CreateContext()),
-      pointing_device_(setup.pointing_device) {
+      pointing_device_(setup.pointing_device),
+      render_(std::move(setup.render)) {
     ImGui::SetCurrentContext(imgui_);
     recorder_ = std::make_unique<ItemRecorder>(items_);
     ImGuiIO& io = ImGui::GetIO();
@@ -219,7 +220,11 @@ void Interface::run_frame() {
         program_->frame(seconds);
         seconds = 0; // further passes belong to the same frame
         ImGui::Render();
-        pretend_to_upload_textures();
+        if (render_) {
+            render_(program_->has_pending_input());
+        } else {
+            pretend_to_upload_textures();
+        }
     } while (program_->has_pending_input());
 }
 

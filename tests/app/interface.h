@@ -49,6 +49,9 @@ struct Setup {
     std::string page = {};             // such as "place=learn"; it opens instead of the scenario
     std::filesystem::path assets = {}; // the shipped ones if empty
     bool may_resume = false;           // see app::Startup
+    // Is called after each ImGui::Render, and must upload the textures. The real window skips a frame that another one
+    // follows at once.
+    std::function<void(bool is_skipped)> render = {};
 };
 
 // Loads a shipped lesson. Throws if it has errors.
@@ -166,6 +169,7 @@ class Interface {
     render::PaintFonts fonts_;
     std::unique_ptr<app::Program> program_;
     app::PointingDevice pointing_device_;
+    std::function<void(bool is_skipped)> render_;
     std::vector<Item> items_;
     class ItemRecorder;
     std::unique_ptr<ItemRecorder> recorder_;

@@ -76,8 +76,9 @@ class Screen {
     // Lets real time pass before a frame, or without one.
     virtual void tick(const Style& /*style*/, double /*seconds*/) {}
     virtual void idle(double /*seconds*/) {}
-    // See Program::seconds_until_change().
-    virtual double seconds_until_change() const { return std::numeric_limits<double>::infinity(); }
+    // See Program::is_working() and Program::seconds_until_change().
+    virtual bool is_working() const { return false; }
+    virtual double seconds_until_change() const { return is_working() ? 0 : std::numeric_limits<double>::infinity(); }
     // Fills the current ImGui window from its cursor down.
     virtual ScreenLayout draw(const Style& style, const WindowContext& context, Actions& actions) = 0;
     // Returns the commands, such as Save, that a page applies to its own contents instead of the last run.

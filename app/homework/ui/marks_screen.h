@@ -18,7 +18,7 @@ class MarksScreen final : public PageScreen {
     std::string spoken_text() const override;
     void enter() override;
     void tick(const Style& /*style*/, double /*seconds*/) override { job_.tick(); }
-    double seconds_until_change() const override { return job_.is_busy() ? 0 : Screen::seconds_until_change(); }
+    bool is_working() const override { return job_.is_busy(); }
 
     const Marking& marking() const { return job_.marking(); }
 

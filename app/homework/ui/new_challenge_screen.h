@@ -21,7 +21,7 @@ class NewChallengeScreen final : public PageScreen {
     std::vector<Command> own_commands() const override { return {Command::Save, Command::SaveWebPage}; }
     std::optional<StorageWarning> storage_warning() const override;
     void tick(const Style& style, double seconds) override;
-    double seconds_until_change() const override { return is_searching() ? 0 : Screen::seconds_until_change(); }
+    bool is_working() const override { return is_searching(); }
 
     const ChallengeMaker& maker() const { return maker_; }
     bool has_unsaved_changes() const { return maker_.draft() != saved_draft_; }

@@ -148,10 +148,6 @@ void ExperimentScreen::tick(const Style& /*style*/, double seconds) {
     if (is_at_rest_) parameters_at_rest_ = view_parameters(lab_.experiment(), lab_.view());
 }
 
-double ExperimentScreen::seconds_until_change() const {
-    return part_ == Part::Prediction || is_at_rest_ ? Screen::seconds_until_change() : 0;
-}
-
 bool ExperimentScreen::apply(const Action& action, Actions& consequences) {
     const lab::Experiment& experiment = lab_.experiment();
     if (const auto* show = action.get_if<ShowView>()) {

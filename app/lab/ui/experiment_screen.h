@@ -20,7 +20,7 @@ class ExperimentScreen final : public Screen {
     const CourseItem* item() const override { return item_; }
     bool is_finished() const override { return part_ == Part::Conclusion; }
     void tick(const Style& style, double seconds) override;
-    double seconds_until_change() const override;
+    bool is_working() const override { return part_ != Part::Prediction && !is_at_rest_; }
     ScreenLayout draw(const Style& style, const WindowContext& context, Actions& actions) override;
     void menu_items(const Style& style, const WindowContext& context, Actions& actions) const override;
     bool apply(const Action& action, Actions& consequences) override;

@@ -50,7 +50,7 @@ void do_window_actions(Program& program, Window& window) {
 }
 
 // Handles all waiting input before it paints, because painting may be slow.
-void draw(Program& program, Window& window, double seconds, const std::function<void(int, int)>& before_swap = {}) {
+void draw(Program& program, Window& window, double seconds, const FrameReader& read_frame = {}) {
     const double deadline = Window::seconds() + kMaxUnpaintedTime;
     while (true) {
         window.begin_frame();
@@ -62,7 +62,7 @@ void draw(Program& program, Window& window, double seconds, const std::function<
         window.skip_frame();
         seconds = 0;
     }
-    window.present(program.theme().background, before_swap);
+    window.present(program.theme().background, read_frame);
 }
 
 void run(Program& program, Window& window, os::FileDialog& file_dialog) {
@@ -71,7 +71,10 @@ void run(Program& program, Window& window, os::FileDialog& file_dialog) {
     std::string title;
     os::IdleInhibitor idle_inhibitor;
     while (!window.wants_close()) {
-        const bool minimized = window.minimized() && !program.is_recording_film();
+        const bool is_working = program.is_working();
+        // Under XWayland, a hidden window gets only one vertical blank a second.
+        window.set_vsync(!is_working);
+        const bool minimized = window.minimized() && !is_working;
         if (minimized) program.flush_storage();
         idle_inhibitor.update(program.settings().presenting && !minimized, window.window_id());
         const bool typing = ImGui::GetIO().WantTextInput;

@@ -9,7 +9,6 @@
 #include <GLFW/glfw3.h>
 #include <imgui.h>
 #include <imgui_impl_glfw.h>
-#include <imgui_impl_opengl3.h>
 
 #include "app/framework/ui/style.h"
 #include "app/platform/desktop/keyboard_layout.h"
@@ -218,10 +217,7 @@ std::variant<std::unique_ptr<Window>, std::string> Window::open(const WindowOpti
     if (gladLoadGL(glfwGetProcAddress) == 0) return no_opengl;
     if (options.visible) {
         glfwSetWindowSizeLimits(handle, kMinWidth, kMinHeight, GLFW_DONT_CARE, GLFW_DONT_CARE);
-        // On Wayland, showing a frame with vsync waits until the desktop wants another one, which never happens while
-        // the window is minimised or hidden. Wayland shows only whole frames, so the program needs no vsync there.
-        const bool on_wayland = window->window_id().empty();
-        glfwSwapInterval(on_wayland ? 0 : 1);
+        window->set_vsync(true);
         window->min_frame_time_ = kFrameTimeFactor * refresh_period();
     }
     return window;
@@ -252,8 +248,8 @@ void Window::show(const std::optional<WindowGeometry>& saved) {
 }
 
 Window::~Window() {
-    if (imgui_started_) {
-        ImGui_ImplOpenGL3_Shutdown();
+    if (presenter_) {
+        presenter_.reset();
         ImGui_ImplGlfw_Shutdown();
         ImGui::DestroyContext();
     }
@@ -264,20 +260,24 @@ Window::~Window() {
 // Must be called before ImGui's backend is started, which forwards events to the callbacks that it finds.
 void Window::install_callbacks() {
     glfwSetWindowUserPointer(window_, this);
-    const auto mark_event = [](GLFWwindow* window) { owner(window).had_event_ = true; };
-    glfwSetWindowRefreshCallback(window_, mark_event);
-    glfwSetFramebufferSizeCallback(window_, [](GLFWwindow* window, int, int) { owner(window).had_event_ = true; });
+    glfwSetWindowRefreshCallback(window_, [](GLFWwindow* window) { owner(window).refresh(); });
+    glfwSetFramebufferSizeCallback(window_, [](GLFWwindow* window, int, int) { owner(window).refresh(); });
     glfwSetWindowFocusCallback(window_, [](GLFWwindow* window, int) { owner(window).had_event_ = true; });
     glfwSetCursorPosCallback(window_, [](GLFWwindow* window, double, double) { owner(window).had_event_ = true; });
     glfwSetCursorEnterCallback(window_, [](GLFWwindow* window, int) { owner(window).had_event_ = true; });
     glfwSetMouseButtonCallback(window_, [](GLFWwindow* window, int, int, int) { owner(window).had_event_ = true; });
     glfwSetScrollCallback(window_, [](GLFWwindow* window, double, double) { owner(window).had_event_ = true; });
     glfwSetCharCallback(window_, [](GLFWwindow* window, unsigned) { owner(window).had_event_ = true; });
-    glfwSetWindowCloseCallback(window_, mark_event);
+    glfwSetWindowCloseCallback(window_, [](GLFWwindow* window) { owner(window).had_event_ = true; });
     glfwSetDropCallback(window_, [](GLFWwindow* window, int count, const char** paths) {
         owner(window).had_event_ = true;
         owner(window).dropped_files_.insert(owner(window).dropped_files_.end(), paths, paths + count);
     });
+}
+
+void Window::refresh() {
+    had_event_ = true;
+    if (presenter_) presenter_->refresh_window();
 }
 
 void Window::handle_key(int key, int scancode, int action, int modifiers) {
@@ -310,10 +310,9 @@ void Window::start_imgui() {
     glfwSetKeyCallback(window_, [](GLFWwindow* window, int key, int scancode, int action, int modifiers) {
         owner(window).handle_key(key, scancode, action, modifiers);
     });
-    ImGui_ImplOpenGL3_Init(shader_version());
+    presenter_ = std::make_unique<Presenter>(window_, preferred_redraw());
     ImGui::GetPlatformIO().Platform_SetImeDataFn = follow_text_cursor;
     os::place_input_method(window_, std::nullopt);
-    imgui_started_ = true;
 }
 
 bool Window::wants_close() const {
@@ -348,30 +347,25 @@ std::vector<std::string> Window::take_dropped_files() {
 }
 
 void Window::begin_frame() {
-    ImGui_ImplOpenGL3_NewFrame();
+    presenter_->renderer().begin_frame();
     ImGui_ImplGlfw_NewFrame();
 }
 
-void Window::present(render::Color background, const std::function<void(int, int)>& before_swap) {
+void Window::present(render::Color background, const FrameReader& read_frame) {
     ImGui::Render();
-    int width = 0;
-    int height = 0;
-    glfwGetFramebufferSize(window_, &width, &height);
-    glViewport(0, 0, width, height);
-    const auto to_float = [](std::uint8_t value) { return static_cast<float>(value) / 255; };
-    glClearColor(to_float(background.r), to_float(background.g), to_float(background.b), 1);
-    glClear(GL_COLOR_BUFFER_BIT);
-    ImGui_ImplOpenGL3_RenderDrawData(ImGui::GetDrawData());
-    if (before_swap) before_swap(width, height);
-    glfwSwapBuffers(window_);
+    presenter_->present(*ImGui::GetDrawData(), background, read_frame);
 }
 
 void Window::skip_frame() {
-    ImGui::EndFrame();
-    // Upload new glyphs of the font texture: the next frame needs them.
-    for (ImTextureData* texture : ImGui::GetPlatformIO().Textures) {
-        if (texture->Status != ImTextureStatus_OK) ImGui_ImplOpenGL3_UpdateTexture(texture);
-    }
+    presenter_->renderer().skip_frame();
+}
+
+void Window::set_vsync(bool is_wanted) {
+    if (std::exchange(wants_vsync_, is_wanted) == is_wanted) return;
+    // On Wayland, showing a frame with vsync waits until the desktop wants another one, which never happens while the
+    // window is minimised or hidden. Wayland shows only whole frames, so the program needs no vsync there.
+    const bool on_wayland = window_id().empty();
+    glfwSwapInterval(is_wanted && !on_wayland ? 1 : 0);
 }
 
 bool Window::minimized() const {

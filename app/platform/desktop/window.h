@@ -1,7 +1,6 @@
 // The desktop window, and the placement at which it opens.
 #pragma once
 
-#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -13,6 +12,7 @@
 #include <imgui.h>
 
 #include "app/framework/settings_actions.h"
+#include "app/platform/desktop/presenter.h"
 #include "render/paint/paint.h"
 #include "render/paint/png.h"
 #include "render/scene/scene.h"
@@ -85,10 +85,9 @@ class Window {
     // Paths of the files dropped on the window since the last call.
     std::vector<std::string> take_dropped_files();
 
-    // Call begin_frame before ImGui::NewFrame, and present after the frame's contents. `before_swap` is called when the
-    // frame is painted but not yet shown, and can read its pixels.
+    // Call begin_frame before ImGui::NewFrame, and present after the frame's contents.
     void begin_frame();
-    void present(render::Color background, const std::function<void(int width, int height)>& before_swap = {});
+    void present(render::Color background, const FrameReader& read_frame = {});
 
     // Ends a frame without painting it, because another one follows immediately.
     void skip_frame();
@@ -96,6 +95,8 @@ class Window {
     // Sleeps until the next frame may begin. `last_frame_time` is when the last one began. This limits the frame rate,
     // since a driver may show frames without waiting for the screen (vsync). Events do not end the sleep.
     void wait_for_next_frame(double last_frame_time);
+    // Chooses whether present() may wait for the screen. A visible window begins with vsync.
+    void set_vsync(bool is_wanted);
     bool minimized() const;
 
     // The screen's DPI scale factor, in the window's units.
@@ -114,12 +115,14 @@ class Window {
     explicit Window(GLFWwindow* window) : window_(window) {}
     void show(const std::optional<WindowGeometry>& saved);
     void install_callbacks();
+    void refresh();
     void handle_key(int key, int scancode, int action, int modifiers);
 
     GLFWwindow* window_;
     render::PaintFonts fonts_;
-    bool imgui_started_ = false;
-    double min_frame_time_ = 0; // seconds between the starts of two frames
+    std::unique_ptr<Presenter> presenter_; // null until start_imgui
+    double min_frame_time_ = 0;            // seconds between the starts of two frames
+    bool wants_vsync_ = false;
     bool had_event_ = true;
     std::vector<std::string> dropped_files_;
     std::map<int, ImGuiKey> held_shortcut_keys_; // by scancode, because Ctrl or Shift may be released first

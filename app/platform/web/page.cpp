@@ -1,13 +1,11 @@
 #include "app/platform/web/page.h"
 
 #include <imgui.h>
-#include <imgui_impl_opengl3.h>
 #include <limits>
 
 #include <algorithm>
 #include <utility>
 
-#include "app/platform/opengl.h"
 #include "app/platform/pixels.h"
 #include "app/platform/web/browser_film_writer.h"
 #include "app/platform/web/browser_glyphs.h"
@@ -62,14 +60,14 @@ Page::Page(Startup startup) : program_(std::move(startup)) {
     io.IniFilename = nullptr;
     io.BackendFlags |= ImGuiBackendFlags_HasMouseCursors;
     reload_fonts();
-    ImGui_ImplOpenGL3_Init(shader_version());
+    renderer_ = std::make_unique<Renderer>(preferred_redraw());
     script::connect_clipboard();
     script::connect_input_method();
     wake();
 }
 
 Page::~Page() {
-    ImGui_ImplOpenGL3_Shutdown();
+    renderer_.reset();
     ImGui::DestroyContext();
 }
 
@@ -85,7 +83,7 @@ void Page::reload_fonts() {
 }
 
 void Page::on_context_restored() {
-    ImGui_ImplOpenGL3_DestroyDeviceObjects(); // the next frame creates them again
+    renderer_->recreate_device_objects();
     wake();
 }
 
@@ -167,7 +165,7 @@ void Page::draw(double since_last, double run_seconds, int width, int height, fl
         ImGuiIO& io = ImGui::GetIO();
         io.DisplaySize = {static_cast<float>(width), static_cast<float>(height)};
         io.DeltaTime = static_cast<float>(std::clamp(since_last, 0.0001, 60.0));
-        ImGui_ImplOpenGL3_NewFrame();
+        renderer_->begin_frame();
         program_.prepare_frame(fonts_, scale, pointing_device_);
         // Even on a device with a mouse, the user may sometimes touch the screen. Small controls then also react to
         // nearby touches, and two taps may be further apart than two clicks.
@@ -179,20 +177,11 @@ void Page::draw(double since_last, double run_seconds, int width, int height, fl
         program_.frame(run_seconds);
         do_window_actions();
         if (!program_.has_pending_input() || unpainted == kMaxUnpaintedFrames) break;
-        ImGui::EndFrame();
-        // This frame is not painted, but the next one needs its new glyphs in the font texture.
-        for (ImTextureData* texture : ImGui::GetPlatformIO().Textures) {
-            if (texture->Status != ImTextureStatus_OK) ImGui_ImplOpenGL3_UpdateTexture(texture);
-        }
+        renderer_->skip_frame();
         since_last = run_seconds = 0;
     }
     ImGui::Render();
-    const render::Color background = program_.theme().background;
-    const auto to_float = [](std::uint8_t value) { return static_cast<float>(value) / 255; };
-    glViewport(0, 0, width, height);
-    glClearColor(to_float(background.r), to_float(background.g), to_float(background.b), 1);
-    glClear(GL_COLOR_BUFFER_BIT);
-    ImGui_ImplOpenGL3_RenderDrawData(ImGui::GetDrawData());
+    renderer_->draw(*ImGui::GetDrawData(), program_.theme().background);
 }
 
 double Page::frame(double now, int width, int height, float scale) {

@@ -8,6 +8,7 @@
 #include <variant>
 
 #include "app/framework/startup_request.h"
+#include "app/platform/renderer.h"
 #include "app/platform/web/mirror.h"
 #include "app/program/program.h"
 
@@ -15,7 +16,8 @@ namespace app {
 
 class Page {
   public:
-    // WebGL 2 must be current. On failure returns one line that says what is wrong with the request.
+    // WebGL 2 must be current, and must preserve its drawing buffer if preferred_redraw() is Redraw::Changes. On
+    // failure returns one line that says what is wrong with the request.
     static std::variant<std::unique_ptr<Page>, std::string> open(const StartupRequest& request);
 
     Page(const Page&) = delete;
@@ -50,6 +52,7 @@ class Page {
     void announce_focus();
 
     Program program_;
+    std::unique_ptr<Renderer> renderer_;
     render::PaintFonts fonts_;
     double last_frame_time_ = 0;
     int frames_left_ = 0;

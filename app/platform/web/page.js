@@ -20,6 +20,20 @@ function complain(what) {
   document.getElementById("on").hidden = !location.hash;
 }
 
+// No address of the program can help here, so this offers the pages for reading and the desktop program.
+function explain_missing_webgl() {
+  complain("");
+  document.getElementById("on").hidden = true;
+  const parameters = new URLSearchParams(location.hash.slice(1));
+  const language = /^zh/i.test(parameters.get("lang") ?? navigator.language) ? "zh" : "en";
+  const message = document.getElementById("no-webgl"), link = message.querySelector("a");
+  document.documentElement.lang = language;
+  translate(message);
+  link.href = `reading/index.${language}.html`;
+  link.parentElement.hidden = is_single_file; // the single file has only the program
+  message.hidden = false;
+}
+
 // Calls raftarium_NAME in the program. Texts may be long, so they are copied to its heap and not to its stack.
 function call(name, ...values) {
   const texts = [];
@@ -96,15 +110,24 @@ function draw() {
   keep_screen_awake();
 }
 
-// A browser takes the lock away from a hidden page, so it is requested again when the page returns. It may also refuse.
+// A browser takes the lock away from a hidden page, so it is requested again when the page returns.
 let wake_lock = null; // a promise
+let is_wake_lock_refused = false;
 function keep_screen_awake() {
   if (call("is_presenting", page) && !document.hidden) {
-    wake_lock ??= navigator.wakeLock?.request("screen").catch(() => null);
+    wake_lock ??= navigator.wakeLock?.request("screen").catch(() => { is_wake_lock_refused = true; });
   } else {
     wake_lock?.then((lock) => lock?.release());
     wake_lock = null;
+    is_wake_lock_refused = false;
   }
+}
+// Safari grants a lock only while it handles an action of the user.
+function retry_wake_lock() {
+  if (!is_wake_lock_refused) return;
+  is_wake_lock_refused = false;
+  wake_lock = null;
+  keep_screen_awake();
 }
 
 // --- files ----------------------------------------------------------------------------------------------------------
@@ -458,18 +481,18 @@ async function start() {
   canvas.addEventListener("webglcontextlost", (event) => { event.preventDefault(); lost = true; });
   canvas.addEventListener("webglcontextrestored", () => { lost = false; if (page) send_event("context_restored"); });
   // index.html has begun with it; the program gets the same context.
-  if (!canvas.getContext("webgl2", drawing)) {
+  if (!stage_context()) {
     program_files.catch(() => {}); // they are not needed
-    document.getElementById("read").hidden = is_single_file; // the single file has only the program
-    return complain("This browser shows no WebGL 2, which Raftarium draws with.");
+    return explain_missing_webgl();
   }
   const [program, data] = await program_files;
   const instantiateWasm = (imports, done) => {
     WebAssembly.instantiate(program, imports).then((instance) => done(instance, program));
     return {};
   };
+  const environment = { HOME: home, RAFTARIUM_ASSETS: "/assets", RAFTARIUM_REDRAW: drawing.preserveDrawingBuffer ? "changes" : "all" };
   raftarium = await makeRaftarium({ canvas, page: services, instantiateWasm, getPreloadedPackage: () => data,
-    preRun: [(module) => Object.assign(module.ENV, { HOME: home, RAFTARIUM_ASSETS: "/assets" })] });
+    preRun: [(module) => Object.assign(module.ENV, environment)] });
   const { FS, GL } = raftarium;
   GL.makeContextCurrent(GL.createContext(canvas, drawing));
   remember_answers(GL.currentContext.GLctx);
@@ -517,6 +540,7 @@ async function start() {
   // A phone's keyboard covers the lower part of the page without resizing it.
   visualViewport?.addEventListener("resize", () => { if (visualViewport.scale === 1) canvas.style.height = visualViewport.height + "px"; });
   addEventListener("visibilitychange", () => (document.hidden ? keep_screen_awake() : wake()));
+  for (const type of ["keydown", "pointerup"]) addEventListener(type, retry_wake_lock, { capture: true });
   // Dear ImGui learns the sizes of its windows in the first frames. Show the canvas only once the layout is stable.
   for (let frame = 0; frame < 3; ++frame) draw();
   document.getElementById("wait").hidden = true;

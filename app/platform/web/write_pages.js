@@ -1,6 +1,7 @@
 // write_pages.js TEMPLATE FOLDER: completes the page in FOLDER, with the program that was compiled for it.
 //
 // - reading/LESSON.LANGUAGE.html: each lesson as text and pictures, for readers without WebGL, for printing, and for searches;
+// - reading/index.LANGUAGE.html: the list of these pages, in the order of the course;
 // - index.html: the template with the first step of the walkthrough, which is shown while the program loads, and with the sizes
 //   of the files, by which the progress bar knows how much is to come. If $RAFTARIUM_ADDRESS says where the page will be, it also
 //   names the picture that chats show beside a link: they want its full address.
@@ -14,6 +15,16 @@ const write = (name, text) => {
   if (!fs.existsSync(place) || fs.readFileSync(place, "utf8") !== text) fs.writeFileSync(place, text);
 };
 const read = (name) => fs.readFileSync(path.join(folder, name));
+
+// `pages` maps the file names of lesson pages to their HTML. The list takes its style from the first of them.
+function list_of_pages(pages) {
+  const items = [...pages].map(([name, html]) => {
+    const [, title, summary] = html.match(/<h1>(.*?)<\/h1>\n<p>(.*?)<\/p>/);
+    return `<p><a href="${name}"><strong>${title}</strong></a><br>${summary}</p>\n`;
+  });
+  const head = [...pages.values()][0].split("<body>")[0].replace(/<title>.*\n<meta name="description".*/, "<title>Raftarium</title>");
+  return `${head}<body>\n<main>\n<h1>Raftarium</h1>\n${items.join("")}</main>\n</body>\n</html>\n`;
+}
 
 async function main() {
   const services = new Proxy({}, { get: () => () => "" }); // what the program asks of a page; here there is none
@@ -30,15 +41,20 @@ async function main() {
   const files = (kind) => raftarium.FS.readdir("/assets/" + kind).filter((name) => name.endsWith(".json")).map((name) => name.slice(0, -5));
   const languages = files("i18n"), lessons = files("lessons").filter((name) => !languages.includes(name.split(".").pop()));
   fs.mkdirSync(path.join(folder, "reading"), { recursive: true });
+  const course = JSON.parse(raftarium.FS.readFile("/assets/course.json", { encoding: "utf8" }));
+  const in_course = course.topics.flatMap((topic) => topic.sections).flatMap((section) => section.items).map((item) => item.lesson);
   const first = {};
-  for (const lesson of lessons) {
-    for (const language of languages) {
+  for (const language of languages) {
+    const pages = new Map();
+    for (const lesson of new Set([...in_course.filter(Boolean), ...lessons])) {
       const program = "../index.html#lesson=" + lesson;
       const page = raftarium.UTF8ToString(raftarium._raftarium_lesson_page(text(`/assets/lessons/${lesson}.json`), text(language), text(program)));
       if (!page) throw new Error(`${lesson}: no page`);
       write(`reading/${lesson}.${language}.html`, page);
+      pages.set(`${lesson}.${language}.html`, page);
       if (lesson === "walkthrough") first[language] = page.match(/<svg[^]*?<\/svg>/)[0] + page.match(/<figcaption>(<p>[^]*?<\/p>)/)[1];
     }
+    write(`reading/index.${language}.html`, list_of_pages(pages));
   }
   const sizes = Object.fromEntries(["raftarium.wasm", "raftarium.data"].map((name) => [name, read(name).length]));
   const catalog = (code) => JSON.parse(raftarium.FS.readFile(`/assets/i18n/${code}.json`, { encoding: "utf8" }));

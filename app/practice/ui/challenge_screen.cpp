@@ -127,10 +127,6 @@ void ChallengeScreen::tick(const Style& style, double seconds) {
     playback_.tick(player_, seconds, style.reduced_motion);
 }
 
-double ChallengeScreen::seconds_until_change() const {
-    return player_.is_searching() || playback_.is_moving() ? 0 : Screen::seconds_until_change();
-}
-
 bool ChallengeScreen::handle(const Action& action, Actions& consequences) {
     if (action.is<ContinueTask>()) {
         consequences.push_back(action_after_task());

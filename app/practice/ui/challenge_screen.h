@@ -23,7 +23,8 @@ class ChallengeScreen final : public TaskScreen {
     bool is_finished() const override { return player_.is_finished(); }
     void enter() override;
     void tick(const Style& style, double seconds) override;
-    double seconds_until_change() const override;
+    bool is_working() const override { return player_.is_searching(); }
+    double seconds_until_change() const override { return playback_.is_moving() ? 0 : Screen::seconds_until_change(); }
     bool show_next_step(Actions& consequences) override;
     bool show_previous_step(Actions& consequences) override;
     void begin_at(const LectureStep& step) override;

@@ -79,6 +79,10 @@ class HeadlessContext {
     virtual ~HeadlessContext() = default;
 };
 
+// Shows a rectangle of the back buffer without a swap. It is in pixels from the bottom left corner. The current context
+// must have GLX_MESA_copy_sub_buffer, so this does nothing except on Linux.
+void show_part_of_back_buffer(GLFWwindow* window, int x, int y, int width, int height);
+
 // Lets other programs cover a full-screen window, which GLFW keeps on top on Windows.
 void allow_windows_above(GLFWwindow* window);
 

@@ -7,6 +7,8 @@
 #include <fmt/format.h>
 #include <glad/gl.h>
 
+#include <GLFW/glfw3.h>
+
 #include <array>
 #include <cstdlib>
 #include <string_view>
@@ -21,6 +23,7 @@
 // These are missing if GLFW was built for Wayland alone.
 // NOLINTBEGIN(readability-identifier-naming): GLFW's own names
 extern "C" [[gnu::weak]] Window glfwGetX11Window(GLFWwindow* window);
+extern "C" [[gnu::weak]] XID glfwGetGLXWindow(GLFWwindow* window);
 extern "C" [[gnu::weak]] Display* glfwGetX11Display();
 // NOLINTEND(readability-identifier-naming)
 
@@ -151,6 +154,12 @@ std::unique_ptr<HeadlessContext> HeadlessContext::create() {
     if (display == EGL_NO_DISPLAY) return nullptr;
     auto context = std::make_unique<EglContext>(display);
     return context->make_current() ? std::move(context) : nullptr;
+}
+
+void show_part_of_back_buffer(GLFWwindow* window, int x, int y, int width, int height) {
+    using CopySubBuffer = void (*)(Display*, XID drawable, int x, int y, int width, int height);
+    const auto copy_sub_buffer = reinterpret_cast<CopySubBuffer>(glfwGetProcAddress("glXCopySubBufferMESA"));
+    copy_sub_buffer(glfwGetX11Display(), glfwGetGLXWindow(window), x, y, width, height);
 }
 
 void allow_windows_above(GLFWwindow* /*window*/) {}

@@ -15,6 +15,8 @@ std::unique_ptr<HeadlessContext> HeadlessContext::create() {
     return nullptr;
 }
 
+void show_part_of_back_buffer(GLFWwindow* /*window*/, int /*x*/, int /*y*/, int /*width*/, int /*height*/) {}
+
 void allow_windows_above(GLFWwindow* /*window*/) {}
 
 std::string window_id(GLFWwindow* /*window*/) {

@@ -157,6 +157,8 @@ std::unique_ptr<HeadlessContext> HeadlessContext::create() {
     return nullptr;
 }
 
+void show_part_of_back_buffer(GLFWwindow* /*window*/, int /*x*/, int /*y*/, int /*width*/, int /*height*/) {}
+
 void allow_windows_above(GLFWwindow* window) {
     SetWindowPos(glfwGetWin32Window(window), HWND_NOTOPMOST, 0, 0, 0, 0, SWP_NOMOVE | SWP_NOSIZE | SWP_NOACTIVATE);
 }
