@@ -1,5 +1,5 @@
-// Keeps the screen from going blank while there is no input: on Linux with Inhibit of xdg-desktop-portal, and on
-// Windows with a power request. It does nothing on macOS or without sd-bus.
+// Keeps the screen from going blank while there is no input: on Linux with Inhibit of xdg-desktop-portal and of
+// org.freedesktop.ScreenSaver, and on Windows with a power request. It does nothing on macOS or without sd-bus.
 #pragma once
 
 #include <memory>

@@ -1,4 +1,5 @@
-// FileDialog and IdleInhibitor for Linux. Both call the XDG desktop portal, a service on D-Bus.
+// FileDialog and IdleInhibitor for Linux. Both call the XDG desktop portal, a service on D-Bus, and the latter also
+// the screen saver.
 #include "app/framework/file_types.h"
 #include "app/platform/desktop/os/idle_inhibitor.h"
 #include "app/platform/desktop/os/linux_library.h"
@@ -70,6 +71,8 @@ constexpr const char* kObject = "/org/freedesktop/portal/desktop";
 constexpr const char* kChooser = "org.freedesktop.portal.FileChooser";
 constexpr const char* kInhibit = "org.freedesktop.portal.Inhibit";
 constexpr const char* kRequest = "org.freedesktop.portal.Request";
+constexpr const char* kScreenSaver = "org.freedesktop.ScreenSaver"; // the service and its interface
+constexpr const char* kScreenSaverObject = "/org/freedesktop/ScreenSaver";
 
 // How long the bus waits for the portal to open a dialog, which takes 25 seconds on some desktops. The program itself
 // gives up sooner, but it needs even a late reply in order to close that dialog.
@@ -323,28 +326,52 @@ std::optional<FileDialogAnswer> FileDialog::take_answer() {
     return std::exchange(connection_->answer, std::nullopt);
 }
 
-// The portal ends the request by itself when the connection closes.
+// Both services are asked. A sandbox may allow only the portal. GNOME before 49 ignores the portal's request of a
+// program that was started from a terminal, although the portal reports success. Each service ends its request by
+// itself when the connection closes.
 struct IdleInhibitor::Request {
-    Bus bus;
-    bool asked = false; // stays true after a failure, so that the call is not repeated in every frame
-    bool waiting = false;
-    std::string handle; // empty unless the portal has accepted the request
+    static constexpr const char* kReason = "Presentation";
 
-    void ask(const std::string& window) {
-        constexpr std::uint32_t kIdle = 8; // the other flags would prevent logging out, switching users and suspending
-        asked = true;
+    struct Call {
+        bool asked = false; // stays true after a failure, so that the call is not repeated in every frame
+        bool waiting = false;
+
+        // Returns whether the call must now be made or undone. It cannot be undone before its reply has come.
+        bool change_to(bool keep_awake) { return !waiting && std::exchange(asked, keep_awake) != keep_awake; }
+    };
+
+    Bus bus;
+    Call portal;
+    std::string handle; // empty unless the portal has accepted the request
+    Call screen_saver;
+    std::optional<std::uint32_t> cookie; // set if the screen saver has accepted the request
+
+    bool connect() {
         if (!bus) bus = open_session_bus();
-        if (!bus) return;
-        const Message call = new_portal_call(bus, kInhibit, "Inhibit");
-        if (!call) return;
-        if (sd_bus_message_append(call.get(), "sua{sv}", window.c_str(), kIdle, 1, "reason", "s", "Presentation") < 0)
-            return;
-        waiting = sd_bus_call_async(bus.get(), nullptr, call.get(), on_reply, this, kReplyTimeout) >= 0;
+        return bus != nullptr;
     }
 
-    void release() {
+    void update_portal(bool keep_awake, const std::string& window) {
+        constexpr std::uint32_t kIdle = 8; // the other flags would prevent logging out, switching users and suspending
+        if (!portal.change_to(keep_awake)) return;
         if (!handle.empty()) close_request(bus, std::exchange(handle, {}));
-        asked = false;
+        if (!keep_awake || !connect()) return;
+        const Message call = new_portal_call(bus, kInhibit, "Inhibit");
+        if (!call) return;
+        if (sd_bus_message_append(call.get(), "sua{sv}", window.c_str(), kIdle, 1, "reason", "s", kReason) < 0) return;
+        portal.waiting = sd_bus_call_async(bus.get(), nullptr, call.get(), on_portal_reply, this, kReplyTimeout) >= 0;
+    }
+
+    void update_screen_saver(bool keep_awake) {
+        if (!screen_saver.change_to(keep_awake)) return;
+        if (const auto held = std::exchange(cookie, std::nullopt)) {
+            sd_bus_call_method_async(bus.get(), nullptr, kScreenSaver, kScreenSaverObject, kScreenSaver, "UnInhibit",
+                                     nullptr, nullptr, "u", *held);
+        }
+        if (!keep_awake || !connect()) return;
+        screen_saver.waiting =
+            sd_bus_call_method_async(bus.get(), nullptr, kScreenSaver, kScreenSaverObject, kScreenSaver, "Inhibit",
+                                     on_screen_saver_reply, this, "ss", "Raftarium", kReason) >= 0;
     }
 
     void process_messages() {
@@ -354,14 +381,25 @@ struct IdleInhibitor::Request {
         } while (more > 0);
         if (more == 0) return;
         bus.reset(); // the connection to the bus is lost
-        waiting = false;
+        portal.waiting = false;
         handle.clear();
+        screen_saver.waiting = false;
+        cookie.reset();
     }
 
-    static int on_reply(sd_bus_message* reply, void* data, sd_bus_error*) {
+    static int on_portal_reply(sd_bus_message* reply, void* data, sd_bus_error*) {
         Request& request = *static_cast<Request*>(data);
-        request.waiting = false;
+        request.portal.waiting = false;
         request.handle = request_handle(reply);
+        return 0;
+    }
+
+    static int on_screen_saver_reply(sd_bus_message* reply, void* data, sd_bus_error*) {
+        Request& request = *static_cast<Request*>(data);
+        request.screen_saver.waiting = false;
+        std::uint32_t cookie = 0;
+        if (sd_bus_message_is_method_error(reply, nullptr) <= 0 && sd_bus_message_read(reply, "u", &cookie) > 0)
+            request.cookie = cookie;
         return 0;
     }
 };
@@ -375,17 +413,12 @@ IdleInhibitor::IdleInhibitor(int socket) : IdleInhibitor() {
 
 void IdleInhibitor::update(bool keep_awake, const std::string& window) {
     if (request_->bus) request_->process_messages();
-    // A request cannot be closed before the reply has brought its handle.
-    if (request_->waiting || keep_awake == request_->asked) return;
-    if (keep_awake) {
-        request_->ask(window);
-    } else {
-        request_->release();
-    }
+    request_->update_portal(keep_awake, window);
+    request_->update_screen_saver(keep_awake);
 }
 
 bool IdleInhibitor::waits() const {
-    return request_->waiting;
+    return request_->portal.waiting || request_->screen_saver.waiting;
 }
 
 } // namespace app::os

@@ -75,13 +75,16 @@ class IdlePortal : public testing::Test {
         return std::exchange(calls_, {});
     }
 
-    bool refuses = false;
+    bool portal_refuses = false;
+    bool screen_saver_refuses = false;
     FakeBus bus{on_message, this};
     app::os::IdleInhibitor inhibitor{bus.client_socket()};
 
   private:
     static int on_message(sd_bus_message* message, void* data, sd_bus_error*) {
         auto& self = *static_cast<IdlePortal*>(data);
+        if (sd_bus_message_is_method_call(message, "org.freedesktop.ScreenSaver", nullptr) > 0)
+            return self.on_screen_saver_call(message);
         if (sd_bus_message_is_method_call(message, "org.freedesktop.portal.Request", "Close") > 0) {
             self.calls_.push_back(std::string("Close ") + sd_bus_message_get_path(message));
             return 1;
@@ -91,8 +94,23 @@ class IdlePortal : public testing::Test {
         std::uint32_t flags = 0;
         EXPECT_GT(sd_bus_message_read(message, "su", &window, &flags), 0);
         self.calls_.push_back(std::string("Inhibit ") + window + " " + std::to_string(flags));
-        if (self.refuses) return sd_bus_reply_method_errorf(message, SD_BUS_ERROR_SERVICE_UNKNOWN, "nobody");
+        if (self.portal_refuses) return sd_bus_reply_method_errorf(message, SD_BUS_ERROR_SERVICE_UNKNOWN, "nobody");
         return sd_bus_reply_method_return(message, "o", "/request");
+    }
+
+    int on_screen_saver_call(sd_bus_message* message) {
+        EXPECT_STREQ(sd_bus_message_get_destination(message), "org.freedesktop.ScreenSaver");
+        EXPECT_STREQ(sd_bus_message_get_path(message), "/org/freedesktop/ScreenSaver");
+        if (sd_bus_message_is_method_call(message, nullptr, "UnInhibit") > 0) {
+            std::uint32_t cookie = 0;
+            EXPECT_GT(sd_bus_message_read(message, "u", &cookie), 0);
+            calls_.push_back("ScreenSaver.UnInhibit " + std::to_string(cookie));
+            return 1;
+        }
+        EXPECT_GT(sd_bus_message_has_signature(message, "ss"), 0);
+        calls_.push_back(std::string("ScreenSaver.") + sd_bus_message_get_member(message));
+        if (screen_saver_refuses) return sd_bus_reply_method_errorf(message, SD_BUS_ERROR_SERVICE_UNKNOWN, "nobody");
+        return sd_bus_reply_method_return(message, "u", 7U);
     }
 
     Calls calls_;
@@ -100,19 +118,25 @@ class IdlePortal : public testing::Test {
 
 TEST_F(IdlePortal, keeps_the_screen_awake_only_during_a_presentation) {
     EXPECT_EQ(settle(false), Calls{});
-    EXPECT_EQ(settle(true), Calls{"Inhibit x11:1a 8"});
-    EXPECT_EQ(settle(false), Calls{"Close /request"});
+    EXPECT_EQ(settle(true), (Calls{"Inhibit x11:1a 8", "ScreenSaver.Inhibit"}));
+    EXPECT_EQ(settle(false), (Calls{"Close /request", "ScreenSaver.UnInhibit 7"}));
 
     // This presentation ends before the desktop has replied.
     inhibitor.update(true, "x11:1a");
     EXPECT_TRUE(inhibitor.waits());
-    EXPECT_EQ(settle(false), (Calls{"Inhibit x11:1a 8", "Close /request"}));
+    EXPECT_EQ(settle(false),
+              (Calls{"Inhibit x11:1a 8", "ScreenSaver.Inhibit", "Close /request", "ScreenSaver.UnInhibit 7"}));
 }
 
-TEST_F(IdlePortal, does_not_repeat_a_refused_request) {
-    refuses = true;
-    EXPECT_EQ(settle(true), Calls{"Inhibit x11:1a 8"});
-    EXPECT_EQ(settle(false), Calls{});
+TEST_F(IdlePortal, neither_repeats_nor_ends_a_refused_request) {
+    portal_refuses = true;
+    EXPECT_EQ(settle(true), (Calls{"Inhibit x11:1a 8", "ScreenSaver.Inhibit"}));
+    EXPECT_EQ(settle(false), Calls{"ScreenSaver.UnInhibit 7"});
+
+    portal_refuses = false;
+    screen_saver_refuses = true;
+    EXPECT_EQ(settle(true), (Calls{"Inhibit x11:1a 8", "ScreenSaver.Inhibit"}));
+    EXPECT_EQ(settle(false), Calls{"Close /request"});
 }
 
 // Records the requests for dialogs, and responds when the test calls respond().
