@@ -80,7 +80,10 @@ void MainWindow::draw(const Style& style, const FrameContext& frame, Screen& scr
 
     ImGui::SetNextWindowPos({0, 0});
     ImGui::SetNextWindowSize(size);
-    ImGui::Begin("###raftarium", nullptr, kFlags | ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoBringToFrontOnFocus);
+    // The renderer has already cleared the frame with the theme's background.
+    ImGui::Begin(
+        "###raftarium", nullptr,
+        kFlags | ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoBringToFrontOnFocus | ImGuiWindowFlags_NoBackground);
     ImGui::SetCursorPos({0, bar.height});
     if (state.is_on_page) claim_arrow_keys(state.overlays);
     if (state.is_in_lecture) claim_remote_keys();

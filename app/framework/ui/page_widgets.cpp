@@ -100,7 +100,7 @@ void draw_panes(const Style& style, const std::string& id, const Panes& panes) {
     panel.height -= buttons_height;
     const ImVec2 picture_padding{panes.left_panel_width > 0 ? padding.x : padding.x / 2, padding.y / 2};
     if (panes.picture) {
-        draw_pane("###picture", picture, picture_padding, style.theme.background, ImGuiWindowFlags_HorizontalScrollbar,
+        draw_pane("###picture", picture, picture_padding, render::kNone, ImGuiWindowFlags_HorizontalScrollbar,
                   panes.picture);
     }
     draw_pane("###panel_" + id, panel, padding, style.theme.surface, 0, panes.panel);
@@ -112,7 +112,7 @@ void draw_column(const Style& style, const char* id, float width, const std::fun
     const render::Rect rect = rest_of_window();
     const float padding_x = std::max(style.em * 0.8F, (rect.width - width * style.em) / 2);
     const float padding_y = style.em * (is_stacked(style) ? 0.6F : 1.6F);
-    draw_pane(id, rect, {padding_x, padding_y}, style.theme.background, 0, contents);
+    draw_pane(id, rect, {padding_x, padding_y}, render::kNone, 0, contents);
 }
 
 void draw_side_by_side(const Style& style, float left_share, const std::function<void()>& left,

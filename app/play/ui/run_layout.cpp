@@ -163,7 +163,6 @@ std::optional<TimelinePlan> RunLayout::timeline_plan(float available_height) con
 
 // Lays out the strips below the stage, from top to bottom. The lesson card has already been added.
 void RunLayout::lay_out_below() {
-    const render::Color background = style_.theme.background;
     const float available_height = size_.y - height_of(above_) - used_height();
     std::optional<TimelinePlan> timeline_plan = this->timeline_plan(available_height);
     std::vector<Strip> strips;
@@ -174,14 +173,14 @@ void RunLayout::lay_out_below() {
             timeline_plan->height - filter_height(style_, context_.view_state) - plan_timeline(style_, nodes, 0).height;
         if (const auto plan = plan_branch_strip(style_, context_, spare)) {
             timeline_plan->height -= plan->height;
-            strips.push_back(make_strip("###futures", *plan, background, Edge::Top, [this](const auto& branches) {
+            strips.push_back(make_strip("###futures", *plan, render::kNone, Edge::Top, [this](const auto& branches) {
                 memory_.branches.show(style_, context_, branches, actions_);
             }));
             strips.back().region = Region::Branches;
         }
     }
     if (timeline_plan) {
-        strips.push_back(make_strip("###timeline", *timeline_plan, background, Edge::Top, [this](const auto& plan) {
+        strips.push_back(make_strip("###timeline", *timeline_plan, render::kNone, Edge::Top, [this](const auto& plan) {
             if (comparison_) {
                 comparison_timelines(style_, context_, plan, memory_.timeline, actions_);
             } else {
@@ -213,7 +212,7 @@ void RunLayout::lay_out_card() {
     CardSpace space{size_.x, size_.y};
     if (beside) space = {std::round(kWidthFraction * size_.x), size_.y - used_height(), true};
     const LessonCardPlan card_plan = memory_.lesson_card.plan(style_, context_, space);
-    Strip card = make_strip("###lesson_card", card_plan, style_.theme.background, beside ? Edge::None : Edge::Top,
+    Strip card = make_strip("###lesson_card", card_plan, render::kNone, beside ? Edge::None : Edge::Top,
                             [this](const auto& plan) {
                                 lesson_card(style_, context_, plan, focus_request_ == Region::LessonCard, actions_);
                             });
@@ -415,7 +414,7 @@ float RunLayout::violation_panel_height(ImVec2 below_table) const {
 // The table of logs is a part of the stage's scene, so the stage's window includes the column that the table is in. The
 // side panel lies on top of the rest of that column.
 void RunLayout::draw_stage(const render::Rect& rect, ImVec2 log_panel_size, float violation_height) {
-    begin_region("###stage", {rect.x, rect.y, rect.width + log_panel_size.x, rect.height}, style_.theme.background,
+    begin_region("###stage", {rect.x, rect.y, rect.width + log_panel_size.x, rect.height}, render::kNone,
                  Region::Stage);
     memory_.stage_corner = {rect.x, rect.y};
     NoticePlacement notice(style_, context_, rect);

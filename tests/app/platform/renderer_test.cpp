@@ -171,6 +171,34 @@ TEST_F(Redrawing, of_a_quiet_cluster_leaves_most_pixels_alone) {
     EXPECT_LT(rendered.redrawn_share(), 0.15);
 }
 
+// Returns the area of all triangles of the last frame, divided by that of the window.
+double overdraw() {
+    const ImDrawData& frame = *ImGui::GetDrawData();
+    double area = 0;
+    for (const ImDrawList* list : frame.CmdLists) {
+        for (const ImDrawCmd& command : list->CmdBuffer) {
+            const auto corner = [&](unsigned index) {
+                const ImDrawIdx vertex = list->IdxBuffer.Data[command.IdxOffset + index];
+                const ImVec4& clip = command.ClipRect;
+                return ImClamp(list->VtxBuffer.Data[command.VtxOffset + vertex].pos, {clip.x, clip.y},
+                               {clip.z, clip.w});
+            };
+            for (unsigned first = 0; first < command.ElemCount; first += 3)
+                area += static_cast<double>(ImTriangleArea(corner(first), corner(first + 1), corner(first + 2)));
+        }
+    }
+    return area / static_cast<double>(frame.DisplaySize.x * frame.DisplaySize.y);
+}
+
+// The frame is cleared with the theme's background, so nothing needs to paint that.
+TEST(Frame, paints_fewer_pixels_than_the_window_has) {
+    Interface ui({.scenario = app_tests::quiet_scenario(), .size = {1280, 720}});
+    for (const char* link : {"#place=play", "#place=learn", "#lesson=walkthrough&beat=40", "#question=safe"}) {
+        ui.apply(app::OpenLink{link});
+        EXPECT_LT(overdraw(), 1) << link;
+    }
+}
+
 // Frames that the program rarely makes, drawn directly into a draw list.
 class DrawList : public WithOpenGl {
   protected:
