@@ -21,12 +21,12 @@ else()
 endif()
 
 add_library(bench_objects OBJECT EXCLUDE_FROM_ALL ${sources})
-target_link_libraries(bench_objects PUBLIC app_ui ${peers} benchmark::benchmark)
+target_link_libraries(bench_objects PUBLIC app_platform ${peers} benchmark::benchmark)
 target_compile_definitions(bench_objects PRIVATE RAFTARIUM_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 raftarium_executable(raftarium_bench bench_objects)
 set_target_properties(raftarium_bench PROPERTIES EXCLUDE_FROM_ALL ON)
 
 # The engine alone, so that nothing of the window need be built.
-list(FILTER sources EXCLUDE REGEX "/(picture_bench|frame_bench|hour_bench|load_bench|lab_bench|homework_bench|demo_window)\\.cpp$")
+list(FILTER sources EXCLUDE REGEX "/(picture_bench|frame_bench|window_bench|hour_bench|load_bench|lab_bench|homework_bench|demo_window)\\.cpp$")
 add_executable(engine_bench EXCLUDE_FROM_ALL ${sources})
 target_link_libraries(engine_bench PRIVATE raft_explore ${peers} benchmark::benchmark)

@@ -2,7 +2,6 @@
 // Dear ImGui's demo window within one run.
 #include <benchmark/benchmark.h>
 #include <imgui.h>
-#include <imgui_internal.h>
 
 #include <algorithm>
 #include <cstddef>
@@ -10,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "bench/demo_window.h"
 #include "bench/hour.h"
 #include "bench/verify.h"
 
@@ -18,17 +18,6 @@ namespace {
 using bench::kHour;
 
 constexpr int kFramesPerTurn = 20;
-
-// Expands all sections of the demo and fills the screen. By default it shows little more than their names.
-void open_demo() {
-    ImGuiWindow* window = ImGui::FindWindowByName("Dear ImGui Demo");
-    ImGui::SetWindowPos(window, {0, 0});
-    ImGui::SetWindowSize(window, {1600, 1000});
-    for (const char* section : {"Help", "Configuration", "Window options", "Widgets", "Layout & Scrolling",
-                                "Popups & Modal windows", "Tables & Columns", "Inputs & Focus"}) {
-        window->StateStorage.SetInt(window->GetID(section), 1);
-    }
-}
 
 double median(std::vector<double> numbers) {
     const auto middle = numbers.begin() + static_cast<std::ptrdiff_t>(numbers.size() / 2);
@@ -54,7 +43,7 @@ void frame_beside_demo(benchmark::State& state) {
     bench::Screen theirs({1600, 1000});
     const auto demo_frame = [&] { theirs.frame([] { ImGui::ShowDemoWindow(); }); };
     demo_frame();
-    open_demo();
+    bench::open_demo_window();
     std::vector<double> our_times;
     std::vector<double> demo_times;
     std::vector<double> ratios;

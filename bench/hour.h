@@ -32,6 +32,8 @@ inline file::Scenario one_hour_scenario(bool faults = false) {
 
 class HourProgram {
   public:
+    static std::filesystem::path assets() { return std::filesystem::path(RAFTARIUM_SOURCE_DIR) / "assets"; }
+
     // Returns nullopt if the catalogs cannot be loaded.
     static std::optional<app::Languages> load_languages() {
         auto loaded = app::Languages::load(assets());
@@ -84,8 +86,6 @@ class HourProgram {
     }
 
   private:
-    static std::filesystem::path assets() { return std::filesystem::path(RAFTARIUM_SOURCE_DIR) / "assets"; }
-
     std::filesystem::path folder_;
     Screen screen_;
     app::Program program_;
