@@ -5,19 +5,20 @@ namespace app {
 Framebuffer::Framebuffer(int width, int height, [[maybe_unused]] Layout layout) : width_(width), height_(height) {
     glGenFramebuffers(1, &id_);
     const ScopedBinding binding(*this);
+    GLint internal_format = GL_RGBA8;
     GLenum format = GL_RGBA;
 #ifndef __EMSCRIPTEN__
     // Mesa stores a window with blue first and from top to bottom. Between equal layouts, it copies rows instead of
     // drawing a textured rectangle, which takes 35 times as long.
     if (layout == Layout::LikeWindow && GLAD_GL_MESA_framebuffer_flip_y != 0) {
+        internal_format = GL_RGBA; // without a size, it takes the order of the channels from `format`
         format = GL_BGRA;
         glFramebufferParameteriMESA(GL_FRAMEBUFFER, GL_FRAMEBUFFER_FLIP_Y_MESA, GL_TRUE);
     }
 #endif
     glGenTextures(1, &color_);
     glBindTexture(GL_TEXTURE_2D, color_);
-    // Without a size in the internal format, the driver takes the order of the channels from `format`.
-    glTexImage2D(GL_TEXTURE_2D, 0, GL_RGBA, width, height, 0, format, GL_UNSIGNED_BYTE, nullptr);
+    glTexImage2D(GL_TEXTURE_2D, 0, internal_format, width, height, 0, format, GL_UNSIGNED_BYTE, nullptr);
     glBindTexture(GL_TEXTURE_2D, 0);
     glFramebufferTexture2D(GL_FRAMEBUFFER, GL_COLOR_ATTACHMENT0, GL_TEXTURE_2D, color_, 0);
     is_complete_ = glCheckFramebufferStatus(GL_FRAMEBUFFER) == GL_FRAMEBUFFER_COMPLETE;

@@ -46,6 +46,27 @@ def a_lecture_survives_a_reload_and_the_keys_of_a_clicker(page):
     page.tells("election restriction")
 
 
+@test(link="#topic=lecture-45&item=1&lang=en")
+def a_refused_wake_lock_is_requested_again_at_the_next_key_or_click(page):
+    # Like Safari, this browser grants a lock only while it handles an action of the user.
+    page.browser.execute_cdp_cmd("Page.addScriptToEvaluateOnNewDocument", {"source": """
+        window.requests = window.locks = 0;
+        navigator.wakeLock.request = async () => {
+            ++requests;
+            if (!["keydown", "pointerup"].includes(window.event?.type)) throw new DOMException("", "NotAllowedError");
+            ++locks;
+            return { release: () => --locks };
+        }"""})
+    for act in (lambda: page.press(Keys.PAGE_DOWN), lambda: page.browser.find_element("id", "stage").click()):
+        page.reload()
+        page.until(lambda: page.ask("return requests") > 0, "the page asks for a lock")
+        page.settles()
+        assert page.ask("return [requests, locks]") == [1, 0]
+        act()
+        act()
+        assert page.ask("return [requests, locks]") == [2, 1]
+
+
 @test(link="#place=teach&lang=en", keeps=False)
 def a_shared_plan_survives_a_reload_even_if_the_browser_stores_nothing(page):
     drop(page, {"plan.json": PLAN})

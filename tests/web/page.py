@@ -10,28 +10,28 @@ from selenium.webdriver.common.action_chains import ActionChains
 from firefox import SITE, Firefox
 
 STAGE = "JSON.parse(raftarium.UTF8ToString(call('stage', page, devicePixelRatio)))"
-FAST_CHROMIUM = (
-    # Mesa's software renderer draws a frame in half the time of Chromium's own.
-    "--use-angle=gl", "--enable-gpu", "--ignore-gpu-blocklist",
-    # Each start would otherwise prepare pages and processes that no test uses.
-    "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,SpareRendererForSitePerProcess")
+# Mesa's software renderer draws a frame in half the time of SwiftShader, which is Chromium's own.
+MESA = ("--use-angle=gl", "--enable-gpu", "--ignore-gpu-blocklist")
+SWIFTSHADER = ("--use-angle=swiftshader", "--enable-unsafe-swiftshader")
+# Each start would otherwise prepare pages and processes that no test uses.
+FAST_START = "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,SpareRendererForSitePerProcess"
 
 
 class Page:
     """The page in a browser of its own, which may keep nothing for it, or have no room left. With `site` it comes from a web
     server without https, to which browsers allow less than to the same computer."""
 
-    def __init__(self, size=(1280, 800), touch=False, firefox=False, keeps=True, has_room=True, site=False):
+    def __init__(self, size=(1280, 800), touch=False, firefox=False, keeps=True, has_room=True, site=False, swiftshader=False):
         self.host = SITE if site else "127.0.0.1"
-        self.browser = Firefox(size, keeps) if firefox else self.chromium(size, touch, keeps)
+        self.browser = Firefox(size, keeps) if firefox else self.chromium(size, touch, keeps, SWIFTSHADER if swiftshader else MESA)
         self.has_room = has_room
 
     @staticmethod
-    def chromium(size, touch, keeps):
+    def chromium(size, touch, keeps, renderer):
         options = webdriver.ChromeOptions()
         options.binary_location = shutil.which("chromium") or ""
         as_root = ["--no-sandbox"] if hasattr(os, "geteuid") and os.geteuid() == 0 else []
-        for argument in (*as_root, *FAST_CHROMIUM, f"--host-resolver-rules=MAP {SITE} 127.0.0.1", "--headless=new",
+        for argument in (*as_root, *renderer, FAST_START, f"--host-resolver-rules=MAP {SITE} 127.0.0.1", "--headless=new",
                          "--disable-background-networking", "--disable-component-update", "--disable-sync", "--no-first-run"):
             options.add_argument(argument)
         options.set_capability("goog:loggingPrefs", {"browser": "ALL"})

@@ -14,6 +14,7 @@ from selenium.webdriver.common.action_chains import ActionChains
 from selenium.webdriver.common.keys import Keys
 
 import accessibility_test  # noqa: F401 (marks its tests)
+import drawing_test  # noqa: F401 (marks its tests)
 import film_test  # noqa: F401 (marks its tests)
 import kept_files_test  # noqa: F401 (marks its tests)
 import lab_test  # noqa: F401 (marks its tests)
@@ -287,18 +288,6 @@ def the_chinese_letters_come_where_chinese_is_shown(page):
     page.rests()
     page.press("l")
     page.tells("one computer")
-
-
-@test()
-def a_reader_without_webgl_reads_the_lesson_with_pictures(page):
-    page.browser.execute_cdp_cmd("Page.addScriptToEvaluateOnNewDocument",
-                                 {"source": "HTMLCanvasElement.prototype.getContext = () => null"})
-    page.open(page.browser.current_url.split("#")[0] + "?again")
-    link = page.browser.find_element("css selector", "#read a")
-    page.until(link.is_displayed, "the page offers the text")
-    link.click()
-    page.until(lambda: page.ask("return document.querySelectorAll('figure svg').length") > 20, "it has pictures")
-    assert "one computer" in page.ask("return document.body.textContent")
 
 
 @test(link="#scenario=story&at=300")

@@ -32,6 +32,21 @@ std::string value_of(Interface& ui, Setting setting) {
     return lab::write_value(setting, lab_of(ui).view().settings.get(setting));
 }
 
+TEST(ExperimentScreen, counts_as_work_until_the_trials_are_done) {
+    Interface ui({.size = {1280, 720}, .page = "lab=failover"});
+    EXPECT_FALSE(ui.program().is_working()) << "it waits for a prediction";
+    ui.click("predict2");
+    wait_for_trials(ui);
+    ui.program().apply(app::OpenLink{"#lab=failover&election=150-200"});
+    EXPECT_TRUE(ui.program().is_working());
+    wait_for_trials(ui);
+    EXPECT_FALSE(ui.program().is_working());
+
+    ui.click("watch");
+    EXPECT_TRUE(ui.session().playing());
+    EXPECT_FALSE(ui.program().is_working()) << "a run that plays keeps vsync, and stops in a minimised window";
+}
+
 TEST(ExperimentScreen, four_clicks_lead_from_home_to_a_run_that_shows_why_150_to_155_is_bad) {
     Interface ui({.size = {1280, 720}, .page = "place=learn"});
     ui.choose({"place_lab", "lab=failover", "predict2"});

@@ -10,6 +10,7 @@
 #include <cmath>
 #include <csignal>
 #include <cstdlib>
+#include <cstring>
 #include <fstream>
 #include <optional>
 #include <thread>
@@ -24,6 +25,9 @@ namespace {
 
 using app_tests::Interface;
 constexpr std::chrono::seconds kTimeout{60}; // enough for a busy machine with software rendering
+constexpr int kScreenWidth = 1600;
+constexpr int kScreenHeight = 1000;
+constexpr int kBytesPerPixel = 4;
 
 // Runs a shell command, and terminates it on destruction.
 class Process {
@@ -67,8 +71,9 @@ class Display {
   public:
     explicit Display(const std::filesystem::path& folder)
         : number_file_(folder / "display"),
-          server_(fmt::format("Xvfb -screen 0 1600x1000x24 -noreset -fbdir '{}' -displayfd 3 3>'{}' 2>/dev/null",
-                              folder.string(), number_file_.string())) {}
+          server_(
+              fmt::format("Xvfb -screen 0 1600x1000x24 -noreset -nocursor -fbdir '{}' -displayfd 3 3>'{}' 2>/dev/null",
+                          folder.string(), number_file_.string())) {}
 
     // Waits until the server is ready, and returns a name such as ":7". Returns "" if the server does not start.
     std::string name() {
@@ -78,19 +83,21 @@ class Display {
         return number.empty() ? number : ":" + number;
     }
 
-    // Xvfb keeps the screen in an XWD file, which ends with the pixels.
-    render::Color color_at(render::Point at) const {
+    // Returns the screen from top to bottom, as blue, green, red and an unused byte. Xvfb keeps it in an XWD file,
+    // which ends with the pixels.
+    std::string pixels() const {
+        constexpr std::streamoff kSize = std::streamoff{kBytesPerPixel} * kScreenWidth * kScreenHeight;
         std::ifstream screen(number_file_.parent_path() / "Xvfb_screen0", std::ios::binary);
-        constexpr std::streamoff kScreenWidth = 1600;
-        constexpr std::streamoff kScreenHeight = 1000;
-        constexpr std::streamoff kBytesPerPixel = 4;
-        const std::streamoff pixel =
-            static_cast<std::streamoff>(at.y) * kScreenWidth + static_cast<std::streamoff>(at.x);
-        screen.seekg(kBytesPerPixel * (pixel - kScreenWidth * kScreenHeight), std::ios::end);
-        render::Color color;
-        for (std::uint8_t* channel : {&color.b, &color.g, &color.r})
-            *channel = static_cast<std::uint8_t>(screen.get());
-        return color;
+        std::string bytes(kSize, '\0');
+        screen.seekg(-kSize, std::ios::end).read(bytes.data(), kSize);
+        return bytes;
+    }
+
+    render::Color color_at(render::Point at) const {
+        const std::size_t pixel = static_cast<std::size_t>(at.y) * kScreenWidth + static_cast<std::size_t>(at.x);
+        const std::string bytes = pixels().substr(pixel * kBytesPerPixel, kBytesPerPixel);
+        const auto channel = [&](std::size_t index) { return static_cast<std::uint8_t>(bytes[index]); };
+        return {channel(2), channel(1), channel(0)};
     }
 
   private:
@@ -168,6 +175,27 @@ class Driver {
         return !testing::Test::HasFailure() && wait_until([&] { return matches(-1) || matches(0) || matches(1); });
     }
 
+    // Returns the window's first picture as the program draws it with complete frames, in the format of
+    // Display::pixels.
+    std::string complete_first_picture() {
+        const std::string picture = (folder_.path() / "complete").string();
+        run(fmt::format("env RAFTARIUM_REDRAW=all {} --picture '{}.png'", command_, picture));
+        run(fmt::format("ffmpeg -loglevel error -i '{0}.png' -f rawvideo -pix_fmt bgr0 '{0}.raw'", picture));
+        return app_tests::read_text_file(picture + ".raw");
+    }
+
+    // Waits until the real window shows this picture or, if `is_expected` is false, another one.
+    bool shows_picture(const std::string& picture, bool is_expected = true) const {
+        const auto matches = [&] {
+            const std::string seen = display_.pixels();
+            for (std::size_t i = 0; i < seen.size(); i += kBytesPerPixel) {
+                if (std::memcmp(&seen[i], &picture.at(i), 3) != 0) return false;
+            }
+            return true;
+        };
+        return !testing::Test::HasFailure() && wait_until([&] { return matches() == is_expected; });
+    }
+
     bool quit() {
         run_xdotool("key ctrl+q");
         return !testing::Test::HasFailure() && wait_until([&] { return program_->ended(); }) && program_->succeeded();
@@ -203,8 +231,9 @@ class Driver {
             "ASAN_OPTIONS=detect_leaks=0 " // graphics drivers keep what they allocate
             "XDG_STATE_HOME='{}' XDG_CONFIG_HOME='{}' ",
             display, folder, folder);
-        program_.emplace(fmt::format("{} '{}' '{}/quiet.json' --at {} --lang en", environment_,
-                                     tests::program_path().string(), folder, twin_.session().now() / kMs));
+        command_ = fmt::format("'{}' '{}/quiet.json' --at {} --lang en", tests::program_path().string(), folder,
+                               twin_.session().now() / kMs);
+        program_.emplace(environment_ + command_);
         run_xdotool("search --sync --onlyvisible --name Raftarium windowfocus --sync");
     }
 
@@ -214,6 +243,7 @@ class Driver {
     Interface twin_;
     Display display_{folder_.path()};
     std::string environment_; // the prefix for each command
+    std::string command_;     // starts the program
     std::optional<Process> program_;
 };
 
@@ -249,6 +279,25 @@ TEST(RunWindow, responds_to_mouse_and_keyboard) {
     driver.run_xdotool("key ctrl+shift+1");
     EXPECT_TRUE(driver.quit());
     EXPECT_GT(driver.saved_settings().value("text_percent", 100), 100);
+}
+
+// With a software renderer, only the changed parts of a frame are copied to the window.
+TEST(RunWindow, shows_whole_pictures_after_small_changes_and_after_losing_its_pixels) {
+    Driver driver;
+    driver.run_xdotool("mousemove 700 20"); // an empty part of the top bar
+    const std::string picture = driver.complete_first_picture();
+    driver.run_xdotool("search --onlyvisible --name Raftarium windowfocus --sync");
+    ASSERT_TRUE(driver.shows_picture(picture));
+
+    const render::Point node = driver.twin().on_stage(render::NodeTarget{2});
+    driver.run_xdotool(fmt::format("mousemove {:.0f} {:.0f}", node.x, node.y));
+    ASSERT_TRUE(driver.shows_picture(picture, /*is_expected=*/false));
+    driver.run_xdotool("mousemove 700 20");
+    ASSERT_TRUE(driver.shows_picture(picture));
+
+    // The X server keeps nothing of what lies outside the screen.
+    driver.run_xdotool("search --onlyvisible --name Raftarium windowmove --sync 800 500 windowmove --sync 0 0");
+    EXPECT_TRUE(driver.shows_picture(picture));
 }
 
 // Two of the gestures move the time, so that the run does not depend on the speed of the machine.

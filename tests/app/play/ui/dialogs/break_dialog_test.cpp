@@ -116,7 +116,9 @@ TEST(BreakDialog, cancel_ends_a_search_and_keeps_the_run) {
     ui.apply(app::ShowWhatBreaks{{raft::Rule::VoteOnlyInCurrentTerm, raft::Rule::AppendRequestOnce}});
     EXPECT_EQ(ui.program().seconds_until_change(), 0);
     ui.run_frames();
+    EXPECT_TRUE(ui.program().is_working());
     ui.click("cancel_search");
+    EXPECT_FALSE(ui.program().is_working());
     EXPECT_TRUE(ui.exists("classic.vote_once_per_term"));
     EXPECT_EQ(ui.program().lesson(), nullptr);
 }
