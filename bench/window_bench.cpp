@@ -1,5 +1,6 @@
-// Measures whole frames in a real window, from the simulation to the pixels on the screen. Nothing limits the frame
-// rate. The time of an iteration is that of a frame by the clock, and its CPU time includes the renderer's threads.
+// Measures whole frames in a real window, from the simulation to the pixels on the screen. Only `paced` limits the
+// frame rate. The time of an iteration is that of a frame by the clock, and its CPU time includes the renderer's
+// threads.
 #include <benchmark/benchmark.h>
 #include <imgui.h>
 #include <imgui_internal.h>
@@ -57,7 +58,8 @@ void measure_frames(benchmark::State& state, app::Window& window, const std::fun
         draw({});
         longest = std::max(longest, app::Window::seconds() - start);
     }
-    bench::verify(state, first.height == state.range(0), "the screen is too small for the window");
+    // On a real display, a small or scaled screen changes the number of pixels.
+    state.SetLabel(std::to_string(first.width) + "x" + std::to_string(first.height));
     bench::verify(state, draw_and_read().pixels != first.pixels, "nothing has moved");
     state.counters["fps"] = benchmark::Counter(kFrames, benchmark::Counter::kIsRate);
     state.counters["max_ms"] = longest * 1e3;
@@ -76,6 +78,7 @@ struct Activity {
     file::Scenario scenario = {};
     sim::Time start = 0;
     bool has_timeline = false;
+    bool is_paced = false; // waits between frames, as the program does
     void (*before_frame)(app::Program&) = [](app::Program&) {};
 };
 
@@ -95,7 +98,10 @@ void window(benchmark::State& state, const Activity& activity) {
                           .at = activity.start});
     program.apply(app::PlayOrPause{});
     if (!activity.link.empty()) program.apply(app::OpenLink{activity.link});
+    double last_frame_time = 0;
     measure_frames(state, *opened, [&] {
+        if (activity.is_paced) opened->wait_for_next_frame(last_frame_time);
+        last_frame_time = app::Window::seconds();
         activity.before_frame(program);
         program.prepare_frame(opened->fonts(), 1, app::PointingDevice::Mouse);
         ImGui::NewFrame();
@@ -118,7 +124,8 @@ void window_demo_scrolling(benchmark::State& state) {
 
 // Goes on to the next step as soon as one has played.
 void continue_lesson(app::Program& program) {
-    if (program.lesson()->phase() != app::LessonPlayer::Phase::Playing) program.apply(app::ContinueLesson{});
+    const app::LessonPlayer* lesson = program.lesson();
+    if (lesson != nullptr && lesson->phase() != app::LessonPlayer::Phase::Playing) program.apply(app::ContinueLesson{});
 }
 
 // A starts an election at once, and wins it.
@@ -139,6 +146,7 @@ void at_both_sizes(benchmark::internal::Benchmark* benchmark) {
     benchmark->UseRealTime()->MeasureProcessCPUTime()->Unit(benchmark::kMillisecond);
 }
 
+BENCHMARK_CAPTURE(window, paced, {.scenario = cluster(), .start = kLater, .is_paced = true})->Apply(at_both_sizes);
 BENCHMARK_CAPTURE(window, home, {.link = "#place=learn"})->Apply(at_both_sizes);
 BENCHMARK_CAPTURE(window, lesson, {.link = "#lesson=walkthrough&beat=20", .before_frame = continue_lesson})
     ->Apply(at_both_sizes);

@@ -8,8 +8,8 @@ Framebuffer::Framebuffer(int width, int height, [[maybe_unused]] Layout layout) 
     GLint internal_format = GL_RGBA8;
     GLenum format = GL_RGBA;
 #ifndef __EMSCRIPTEN__
-    // Mesa stores a window with blue first and from top to bottom. Between equal layouts, it copies rows instead of
-    // drawing a textured rectangle, which takes 35 times as long.
+    // Mesa stores a window with blue first and from top to bottom. A blit between equal layouts only copies rows. Any
+    // other blit draws a textured rectangle, which takes llvmpipe 35 times the processor time.
     if (layout == Layout::LikeWindow && GLAD_GL_MESA_framebuffer_flip_y != 0) {
         internal_format = GL_RGBA; // without a size, it takes the order of the channels from `format`
         format = GL_BGRA;

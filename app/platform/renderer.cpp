@@ -30,7 +30,7 @@ std::optional<Redraw> chosen_redraw() {
     return std::nullopt;
 }
 
-// The page must know this before the program has loaded, so index.html asks itself and sets the variable.
+// A page must know this before the program has loaded. There, index.html detects it, and page.js sets the variable.
 bool is_software_renderer() {
     constexpr std::array<std::string_view, 5> kNames{"llvmpipe", "softpipe", "SwiftShader",
                                                      "Microsoft Basic Render Driver", "Apple Software Renderer"};
@@ -45,7 +45,8 @@ bool is_software_renderer() {
 
 Redraw preferred_redraw() {
     static const std::optional<Redraw> chosen = chosen_redraw(); // an error is reported only once
-    return chosen.value_or(is_software_renderer() ? Redraw::Changes : Redraw::All);
+    if (chosen) return *chosen;
+    return is_software_renderer() ? Redraw::Changes : Redraw::All;
 }
 
 Renderer::Renderer(Redraw redraw) : redraw_(redraw), is_ready_(ImGui_ImplOpenGL3_Init(shader_version())) {}

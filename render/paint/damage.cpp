@@ -132,9 +132,8 @@ std::optional<DamageTracker::Damage> DamageTracker::compare_with_previous(const 
 
     merge_changed_tiles();
     // Clearing and drawing many rectangles costs more for each pixel than one pass over the whole frame.
-    constexpr std::ptrdiff_t kMinUnchangedShare = 3; // a third
-    if (kMinUnchangedShare * std::ranges::count(rect_of_tile_, kNoIndex) < std::ssize(rect_of_tile_))
-        return std::nullopt;
+    const std::ptrdiff_t unchanged_tiles = std::ranges::count(rect_of_tile_, kNoIndex);
+    if (3 * unchanged_tiles < std::ssize(rect_of_tile_)) return std::nullopt;
     assign_triangles_to_rects();
     build_draw_data(frame);
     return Damage{rects_, &draw_data_};
@@ -246,6 +245,7 @@ void DamageTracker::assign_triangles_to_rects() {
 // Copies the triangles of each rectangle into draw_list_, with a new draw command whenever the scissor or the texture
 // changes.
 void DamageTracker::build_draw_data(const ImDrawData& frame) {
+    static_assert(sizeof(ImDrawIdx) == 4, "One list must be able to hold the vertices of a whole frame");
     ImVector<ImDrawCmd>& commands = draw_list_.CmdBuffer;
     ImVector<ImDrawVert>& vertices = draw_list_.VtxBuffer;
     ImVector<ImDrawIdx>& indexes = draw_list_.IdxBuffer;

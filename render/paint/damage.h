@@ -43,8 +43,8 @@ class DamageTracker {
     };
 
     // The textures of `frame` must have been uploaded. Returns nullopt if the frame should be drawn completely: after
-    // invalidate(), with a new size or background, or if most of it has changed. The result is valid until the next
-    // call.
+    // invalidate(), with a new size or background, or if more than two thirds of it have changed. The result is valid
+    // until the next call.
     std::optional<Damage> compare_with_previous(const ImDrawData& frame, ImU32 background);
 
     // Call before each upload of a texture, because an unchanged triangle may then show other pixels.

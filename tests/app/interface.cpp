@@ -175,6 +175,7 @@ Interface::Interface(Setup setup)
                      .scenario = std::move(setup.scenario),
                      .offers_last_run = setup.offers_last_run,
                      .paint_png = {},
+                     .film_writer_factory = std::move(setup.film_writer_factory),
                      .open_desktop_dialog = std::move(setup.open_desktop_dialog),
                      .may_resume = setup.may_resume,
                      .page = setup.page,

@@ -52,6 +52,7 @@ struct Setup {
     // Is called after each ImGui::Render, and must upload the textures. The real window skips a frame that another one
     // follows at once.
     std::function<void(bool is_skipped)> render = {};
+    app::FilmWriterFactory film_writer_factory = {};
 };
 
 // Loads a shipped lesson. Throws if it has errors.

@@ -56,8 +56,8 @@ void Presenter::copy_to_window(std::span<const render::PixelRect> changes) {
         glfwSwapBuffers(window_);
         return;
     }
-    // This spares a compositor or a remote desktop the rest of the window. The parts appear one after the other, so
-    // they are whole bands, which cut through nothing that moves.
+    // A compositor or a remote desktop then need not process the rest of the window. The parts appear one after
+    // another, so adjacent rows are merged; otherwise a moving shape could tear.
     for (const render::PixelRect& band : render::merge_into_bands(changes)) {
         copy_to_back_buffer(band);
         os::show_part_of_back_buffer(window_, band.left, band.bottom, band.width(), band.height());

@@ -72,8 +72,9 @@ void run(Program& program, Window& window, os::FileDialog& file_dialog) {
     os::IdleInhibitor idle_inhibitor;
     while (!window.wants_close()) {
         const bool is_working = program.is_working();
-        // Under XWayland, a hidden window gets only one vertical blank a second.
-        window.set_vsync(!is_working);
+        // Under XWayland, a hidden window gets only one vertical blank a second. The program cannot tell whether it is
+        // hidden, but a window with the focus is not.
+        window.set_vsync(!is_working || window.has_focus());
         const bool minimized = window.minimized() && !is_working;
         if (minimized) program.flush_storage();
         idle_inhibitor.update(program.settings().presenting && !minimized, window.window_id());

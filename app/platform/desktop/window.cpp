@@ -372,6 +372,10 @@ bool Window::minimized() const {
     return glfwGetWindowAttrib(window_, GLFW_ICONIFIED) == GLFW_TRUE;
 }
 
+bool Window::has_focus() const {
+    return glfwGetWindowAttrib(window_, GLFW_FOCUSED) == GLFW_TRUE;
+}
+
 float Window::content_scale() const {
     float scale = 1;
     glfwGetWindowContentScale(window_, &scale, nullptr);

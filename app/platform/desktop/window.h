@@ -98,6 +98,7 @@ class Window {
     // Chooses whether present() may wait for the screen. A visible window begins with vsync.
     void set_vsync(bool is_wanted);
     bool minimized() const;
+    bool has_focus() const;
 
     // The screen's DPI scale factor, in the window's units.
     float content_scale() const;

@@ -111,23 +111,23 @@ function draw() {
 }
 
 // A browser takes the lock away from a hidden page, so it is requested again when the page returns.
-let wake_lock = null; // a promise
-let is_wake_lock_refused = false;
+let wake_lock = null; // the current request: { lock, is_lost }, where `lock` is a promise
 function keep_screen_awake() {
   if (call("is_presenting", page) && !document.hidden) {
-    wake_lock ??= navigator.wakeLock?.request("screen").catch(() => { is_wake_lock_refused = true; });
+    wake_lock ??= request_wake_lock();
   } else {
-    wake_lock?.then((lock) => lock?.release());
+    wake_lock?.lock?.then((lock) => lock?.release());
     wake_lock = null;
-    is_wake_lock_refused = false;
   }
 }
-// Safari grants a lock only while it handles an action of the user.
+function request_wake_lock() {
+  const request = { is_lost: false }, lose = () => { request.is_lost = true; };
+  request.lock = navigator.wakeLock?.request("screen").then((lock) => Object.assign(lock, { onrelease: lose }), lose);
+  return request;
+}
+// Asks again for a lock that was refused or taken away. Safari grants one only after an action of the user.
 function retry_wake_lock() {
-  if (!is_wake_lock_refused) return;
-  is_wake_lock_refused = false;
-  wake_lock = null;
-  keep_screen_awake();
+  if (wake_lock?.is_lost) wake_lock = request_wake_lock();
 }
 
 // --- files ----------------------------------------------------------------------------------------------------------

@@ -61,6 +61,7 @@ async function main() {
   const address = process.env.RAFTARIUM_ADDRESS;
   const picture = address ? `<meta property="og:image" content="${new URL("preview.png", /(\/|\.html)$/.test(address) ? address : address + "/")}">` : "";
   const index = fs.readFileSync(template, "utf8")
+    .replace(/^ *(\/\/ .*|\/\* .* \*\/)$/gm, "") // the comment lines of scripts and styles
     .replace("<!-- picture in a chat -->", () => picture)
     .replace("{ /* headlines */ }", () => JSON.stringify(Object.fromEntries(languages.map((code) => [code, catalog(code)["place.learn.about"]]))))
     .replace("/* sizes */", () => JSON.stringify(sizes).slice(1, -1))

@@ -57,6 +57,10 @@ bool outdates_notice(const Action& action) {
     return set != nullptr && set->tool == LineTool::None;
 }
 
+bool is_comparison_pending(const PanelData& data) {
+    return data.comparison != nullptr && !data.comparison->caught_up;
+}
+
 } // namespace
 
 RunScreen::RunScreen(const Workspace& workspace, Document document, const CourseItem* item)
@@ -389,12 +393,17 @@ void RunScreen::focus_question() {
     if (view_state_.keyboard_focus) view_state_.focus = ViewState::Focus::Card;
 }
 
+bool RunScreen::is_working() const {
+    if (view_state_.seeking_for >= kSeekProgressDelay) return true;
+    // During playback these two begin again at each moment, so they are a part of the animation.
+    return !document_.session().playing() && (data_.trials_running || is_comparison_pending(data_));
+}
+
 double RunScreen::seconds_until_change() const {
     const Session& session = document_.session();
     const bool plays = session.is_moving() && !(session.playing() && frozen());
-    const bool comparison_pending = data_.comparison != nullptr && !data_.comparison->caught_up;
-    const bool changing = data_outdated_ || plays || !session.settled() || data_.trials_running || comparison_pending ||
-                          memory_.camera.progress < 1 || memory_.is_animating;
+    const bool changing = data_outdated_ || plays || !session.settled() || data_.trials_running ||
+                          is_comparison_pending(data_) || memory_.camera.progress < 1 || memory_.is_animating;
     if (changing) return 0;
     if (frozen() || lesson() == nullptr) return Screen::seconds_until_change();
     const double answer_seconds = lesson()->seconds_to_answer(lesson_options());

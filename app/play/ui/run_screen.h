@@ -31,7 +31,7 @@ class RunScreen final : public Screen {
     std::optional<FileProblem> leave() override;
     void tick(const Style& style, double seconds) override;
     void idle(double seconds) override;
-    bool is_working() const override { return view_state_.seeking_for >= kSeekProgressDelay; }
+    bool is_working() const override;
     double seconds_until_change() const override;
     ScreenLayout draw(const Style& style, const WindowContext& window, Actions& actions) override;
     void menu_items(const Style& style, const WindowContext& window, Actions& actions) const override {

@@ -19,6 +19,15 @@
 #include "tests/milliseconds.h"
 #include "tests/sweep.h"
 
+#ifdef __linux__
+// These are null without AddressSanitizer.
+extern "C" [[gnu::weak]] void disable_leak_check() __asm__("__lsan_disable");
+extern "C" [[gnu::weak]] void enable_leak_check() __asm__("__lsan_enable");
+#else
+constexpr void (*disable_leak_check)() = nullptr;
+constexpr void (*enable_leak_check)() = nullptr;
+#endif
+
 namespace {
 
 using app::Framebuffer;
@@ -81,11 +90,25 @@ class FrameComparison {
     double all_pixels_ = 0;
 };
 
+// Mesa never frees a few hundred bytes, which count as leaks once it is unloaded.
+class IgnoredLeaks {
+  public:
+    IgnoredLeaks() {
+        if (disable_leak_check != nullptr) disable_leak_check();
+    }
+    IgnoredLeaks(const IgnoredLeaks&) = delete;
+    IgnoredLeaks& operator=(const IgnoredLeaks&) = delete;
+    ~IgnoredLeaks() {
+        if (enable_leak_check != nullptr) enable_leak_check();
+    }
+};
+
 class WithOpenGl : public testing::Test {
   protected:
     void SetUp() override { ASSERT_TRUE(context_.is_current()) << "no OpenGL: is Mesa installed?"; }
 
   private:
+    IgnoredLeaks ignored_leaks_;
     app::OffscreenContext context_;
 };
 

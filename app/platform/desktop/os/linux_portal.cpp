@@ -326,9 +326,9 @@ std::optional<FileDialogAnswer> FileDialog::take_answer() {
     return std::exchange(connection_->answer, std::nullopt);
 }
 
-// Both services are asked. A sandbox may allow only the portal. GNOME before 49 ignores the portal's request of a
-// program that was started from a terminal, although the portal reports success. Each service ends its request by
-// itself when the connection closes.
+// Both services are asked, because a sandbox may allow only the portal, and the portal is not enough on GNOME before
+// 49: for a program that was started from a terminal, it reports success but has no effect. Each service ends its
+// request by itself when the connection closes.
 struct IdleInhibitor::Request {
     static constexpr const char* kReason = "Presentation";
 

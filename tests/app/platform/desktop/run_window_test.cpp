@@ -289,8 +289,8 @@ TEST(RunWindow, shows_whole_pictures_after_small_changes_and_after_losing_its_pi
     driver.run_xdotool("search --onlyvisible --name Raftarium windowfocus --sync");
     ASSERT_TRUE(driver.shows_picture(picture));
 
-    const render::Point node = driver.twin().on_stage(render::NodeTarget{2});
-    driver.run_xdotool(fmt::format("mousemove {:.0f} {:.0f}", node.x, node.y));
+    const render::Point button = driver.twin().rect_of("play").value().center(); // hovering changes its colour
+    driver.run_xdotool(fmt::format("mousemove {:.0f} {:.0f}", button.x, button.y));
     ASSERT_TRUE(driver.shows_picture(picture, /*is_expected=*/false));
     driver.run_xdotool("mousemove 700 20");
     ASSERT_TRUE(driver.shows_picture(picture));
