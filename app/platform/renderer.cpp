@@ -44,8 +44,8 @@ bool is_software_renderer() {
 } // namespace
 
 Redraw preferred_redraw() {
-    static const std::optional<Redraw> chosen = chosen_redraw(); // an error is reported only once
-    if (chosen) return *chosen;
+    static const std::optional<Redraw> kChosen = chosen_redraw(); // an error is reported only once
+    if (kChosen) return *kChosen;
     return is_software_renderer() ? Redraw::Changes : Redraw::All;
 }
 

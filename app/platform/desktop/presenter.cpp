@@ -1,5 +1,8 @@
 #include "app/platform/desktop/presenter.h"
 
+#include <algorithm>
+#include <vector>
+
 #include <GLFW/glfw3.h>
 
 #include "app/platform/desktop/os/desktop.h"

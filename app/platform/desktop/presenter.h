@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <optional>
+#include <span>
 
 #include "app/platform/framebuffer.h"
 #include "app/platform/renderer.h"

@@ -67,7 +67,8 @@ class FrameComparison {
     static void read_after(const Framebuffer& framebuffer, Pixels& pixels, const std::function<void()>& draw) {
         const Framebuffer::ScopedBinding binding(framebuffer);
         draw();
-        pixels.resize(static_cast<std::size_t>(4 * framebuffer.width() * framebuffer.height()));
+        pixels.resize(4 * static_cast<std::size_t>(framebuffer.width()) *
+                      static_cast<std::size_t>(framebuffer.height()));
         glReadPixels(0, 0, framebuffer.width(), framebuffer.height(), GL_RGBA, GL_UNSIGNED_BYTE, pixels.data());
     }
 
@@ -252,6 +253,9 @@ class DrawList : public WithOpenGl {
 
     static void add_square(ImDrawList& list, ImU32 color) { list.AddRectFilled({10, 10}, {50, 50}, color); }
 
+    FrameComparison& comparison() { return *comparison_; }
+
+  private:
     std::optional<FrameComparison> comparison_;
 };
 
@@ -285,7 +289,7 @@ TEST_F(DrawList, changes_with_its_clip_rectangle_at_any_scale) {
             });
         }
     }
-    EXPECT_LT(comparison_->redrawn_share(), 0.3);
+    EXPECT_LT(comparison().redrawn_share(), 0.3);
 }
 
 TEST_F(DrawList, changes_with_its_texture_even_in_a_skipped_frame) {
@@ -301,7 +305,7 @@ TEST_F(DrawList, changes_with_its_texture_even_in_a_skipped_frame) {
     ImGui::NewFrame();
     std::memset(atlas.TexData->GetPixelsAt(texels.x, texels.y + 4), 255, std::size_t{4} * texels.w);
     ImFontAtlasTextureBlockQueueUpload(&atlas, atlas.TexData, texels.x, texels.y + 4, texels.w, 1);
-    comparison_->renderer().skip_frame();
+    comparison().renderer().skip_frame();
     EXPECT_FALSE(draw(add_image).empty());
     draw(add_image);
     EXPECT_TRUE(draw(add_image).empty());
