@@ -21,11 +21,18 @@ Framebuffer::Framebuffer(int width, int height, [[maybe_unused]] Layout layout) 
     glTexImage2D(GL_TEXTURE_2D, 0, internal_format, width, height, 0, format, GL_UNSIGNED_BYTE, nullptr);
     glBindTexture(GL_TEXTURE_2D, 0);
     glFramebufferTexture2D(GL_FRAMEBUFFER, GL_COLOR_ATTACHMENT0, GL_TEXTURE_2D, color_, 0);
+    // Nothing uses the depth buffer, but it keeps llvmpipe from taking its shortcuts for 2D. Their rounding depends on
+    // which triangles are drawn together, so a partial frame would differ slightly from a complete one.
+    glGenRenderbuffers(1, &depth_);
+    glBindRenderbuffer(GL_RENDERBUFFER, depth_);
+    glRenderbufferStorage(GL_RENDERBUFFER, GL_DEPTH_COMPONENT16, width, height);
+    glFramebufferRenderbuffer(GL_FRAMEBUFFER, GL_DEPTH_ATTACHMENT, GL_RENDERBUFFER, depth_);
     is_complete_ = glCheckFramebufferStatus(GL_FRAMEBUFFER) == GL_FRAMEBUFFER_COMPLETE;
 }
 
 Framebuffer::~Framebuffer() {
     glDeleteFramebuffers(1, &id_);
+    glDeleteRenderbuffers(1, &depth_);
     glDeleteTextures(1, &color_);
 }
 

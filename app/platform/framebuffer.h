@@ -37,6 +37,7 @@ class Framebuffer {
   private:
     GLuint id_ = 0;
     GLuint color_ = 0; // a texture
+    GLuint depth_ = 0; // a renderbuffer
     int width_;
     int height_;
     bool is_complete_ = false;

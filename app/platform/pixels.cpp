@@ -99,7 +99,7 @@ PixelPainter::~PixelPainter() = default;
 std::variant<std::unique_ptr<PixelPainter>, std::string> PixelPainter::create(int width, int height,
                                                                               render::Color background) {
     GLint max_size = 0;
-    glGetIntegerv(GL_MAX_TEXTURE_SIZE, &max_size);
+    glGetIntegerv(GL_MAX_RENDERBUFFER_SIZE, &max_size);
     if (width > max_size || height > max_size) {
         return "too large for OpenGL here, expected at most " + std::to_string(max_size) + " pixels a side";
     }

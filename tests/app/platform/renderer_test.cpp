@@ -170,7 +170,7 @@ TEST_P(RandomSession, leaves_no_stale_pixel) {
             ImGui::GetIO().DisplayFramebufferScale = {scale, scale};
         },
     };
-    for (std::uint64_t round = 0; round < tests::run_count(1, 12) && !HasFailure(); ++round) {
+    for (std::uint64_t round = 0; round < tests::run_count(2, 12) && !HasFailure(); ++round) {
         for (std::size_t i = 0; i < changes.size(); ++i) {
             changes[(seed + i) % changes.size()]();
             if (ui.session().now() > 30 * sim::kSecond) ui.apply(app::GoToStart{});
