@@ -32,7 +32,7 @@ std::unique_ptr<app::Window> open_window(benchmark::State& state) {
     auto* window = std::get_if<std::unique_ptr<app::Window>>(&opened);
     if (!bench::verify(state, window != nullptr, "no window could be opened")) return nullptr;
     (*window)->set_vsync(false);
-    (*window)->start_imgui();
+    (*window)->start_imgui(app::preferred_redraw());
     return std::move(*window);
 }
 

@@ -8,7 +8,7 @@ namespace app {
 // The OpenGL context must be current in every call.
 class Framebuffer {
   public:
-    // The order of the pixels in memory. It affects only the speed of copying them.
+    // The order of the pixels in memory. It affects the speed of copying them, and may change how colours are rounded.
     enum class Layout { Default, LikeWindow };
 
     Framebuffer(int width, int height, Layout layout = Layout::Default);

@@ -166,7 +166,8 @@ int run_window(const StartupRequest& request) {
         return file_dialog.ask(dialog_request, window.window_id());
     };
     Program program(std::get<Startup>(std::move(startup)));
-    window.start_imgui();
+    // A saved picture comes from the back buffer, because some drivers round differently in another framebuffer.
+    window.start_imgui(request.picture ? Redraw::All : preferred_redraw());
     if (request.picture) return save_picture(program, window, request);
     run(program, window, file_dialog);
     program.apply(window.placement());

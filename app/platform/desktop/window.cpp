@@ -300,7 +300,7 @@ void Window::handle_key(int key, int scancode, int action, int modifiers) {
     ImGui_ImplGlfw_KeyCallback(window_, key, scancode, action, modifiers);
 }
 
-void Window::start_imgui() {
+void Window::start_imgui(Redraw redraw) {
     install_callbacks();
     ImGui::CreateContext();
     ImGui::GetIO().IniFilename = nullptr;
@@ -310,7 +310,7 @@ void Window::start_imgui() {
     glfwSetKeyCallback(window_, [](GLFWwindow* window, int key, int scancode, int action, int modifiers) {
         owner(window).handle_key(key, scancode, action, modifiers);
     });
-    presenter_ = std::make_unique<Presenter>(window_, preferred_redraw());
+    presenter_ = std::make_unique<Presenter>(window_, redraw);
     ImGui::GetPlatformIO().Platform_SetImeDataFn = follow_text_cursor;
     os::place_input_method(window_, std::nullopt);
 }

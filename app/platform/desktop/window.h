@@ -70,7 +70,7 @@ class Window {
     ~Window();
 
     // Starts Dear ImGui and loads the fonts.
-    void start_imgui();
+    void start_imgui(Redraw redraw);
     const render::PaintFonts& fonts() const { return fonts_; }
 
     bool wants_close() const;

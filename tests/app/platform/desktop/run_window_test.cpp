@@ -179,7 +179,7 @@ class Driver {
     // Display::pixels.
     std::string complete_first_picture() {
         const std::string picture = (folder_.path() / "complete").string();
-        run(fmt::format("env RAFTARIUM_REDRAW=all {} --picture '{}.png'", command_, picture));
+        run(fmt::format("{} --picture '{}.png'", command_, picture));
         run(fmt::format("ffmpeg -loglevel error -i '{0}.png' -f rawvideo -pix_fmt bgr0 '{0}.raw'", picture));
         return app_tests::read_text_file(picture + ".raw");
     }
