@@ -65,7 +65,7 @@ void measure_frames(benchmark::State& state, app::Window& window, const std::fun
     state.counters["max_ms"] = longest * 1e3;
 }
 
-// Turns the mouse wheel in the middle of the window: down for half a second, and then up for a little less.
+// Turns the mouse wheel near the bottom of the window: down for half a second, and then up for a little less.
 void scroll() {
     ImGuiIO& io = ImGui::GetIO();
     io.ConfigInputTrickleEventQueue = false;

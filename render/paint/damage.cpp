@@ -4,6 +4,8 @@
 #include <cstring>
 #include <utility>
 
+#include "raft/sim/random.h"
+
 namespace render {
 namespace {
 
@@ -13,10 +15,7 @@ constexpr int kNoIndex = -1;
 // Each step is a bijection of `hash` and of `value`, so a single changed value always changes the result. Several
 // changes cancel each other with a probability of about 2^-64.
 std::uint64_t add_to_hash(std::uint64_t hash, std::uint64_t value) {
-    constexpr std::uint64_t kGoldenRatio = 0x9E3779B97F4A7C15;
-    hash = (hash ^ value) * kGoldenRatio;
-    hash = (hash ^ (hash >> 32U)) * kGoldenRatio;
-    return hash ^ (hash >> 32U);
+    return sim::mix_bits(hash ^ value);
 }
 
 std::uint64_t bits_of(ImVec2 point) {
@@ -121,7 +120,7 @@ std::optional<DamageTracker::Damage> DamageTracker::compare_with_previous(const 
 
     columns_ = tile_count(viewport.right);
     std::swap(hashes_, previous_hashes_);
-    // The same vertices lie on other pixels if the scale changes.
+    // Each hash begins with the display size, because another size maps the same vertices to other pixels.
     hashes_.assign(columns_ * tile_count(viewport.top), add_to_hash(1, bits_of(frame.DisplaySize)));
     list_commands(frame);
     triangles_.clear();
@@ -187,7 +186,7 @@ void DamageTracker::hash_triangles(const ImDrawData& frame, std::uint32_t comman
         triangles_.push_back({indexes, command_index, {first_column, end_column, first_row, end_row}});
 
         std::uint64_t hash = add_to_hash(add_to_hash(add_to_hash(command_hash, hash_of(a)), hash_of(b)), hash_of(c));
-        // The frame's number makes the tiles differ from the previous frame.
+        // The triangle may be unchanged while its texels are new. Adding the frame's number marks its tiles as changed.
         if (samples_uploaded_area(a, b, c)) hash = add_to_hash(hash, frame_count_);
         for (std::size_t row = first_row; row < end_row; ++row) {
             for (std::size_t tile = row * columns_ + first_column; tile < row * columns_ + end_column; ++tile)

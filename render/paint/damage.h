@@ -65,7 +65,7 @@ class DamageTracker {
         const ImDrawCmd* source = nullptr;
         const ImDrawVert* vertices = nullptr;
         const ImDrawIdx* indexes = nullptr;
-        std::size_t first_vertex = 0; // the number of vertices[0] in the whole frame
+        std::size_t first_vertex = 0; // how many of the frame's vertices come before vertices[0]
         PixelRect scissor;
     };
     struct Triangle {

@@ -12,7 +12,7 @@ struct GLFWwindow;
 
 namespace app {
 
-// Is called with the size of a frame that is drawn but not yet shown, and can read its pixels.
+// A callback that can read the pixels of a frame after it is drawn and before it is shown. The size is in pixels.
 using FrameReader = std::function<void(int width, int height)>;
 
 // With Redraw::Changes, it keeps the picture in a framebuffer of its own, and copies what has changed to the window.

@@ -20,7 +20,7 @@ function complain(what) {
   document.getElementById("on").hidden = !location.hash;
 }
 
-// No address of the program can help here, so this offers the pages for reading and the desktop program.
+// The home page needs WebGL too, so this message offers the pages for reading and the desktop program instead.
 function explain_missing_webgl() {
   complain("");
   document.getElementById("on").hidden = true;
