@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "raft/core/reflection.h"
 #include "raft/file/scenario/fingerprint.h"
 #include "raft/file/text/numbers.h"
 #include "raft/history/replay.h"
@@ -52,10 +53,35 @@ Session::Session(const file::Scenario& scenario)
       run_(run_of_scenario(scenario)),
       branch_(scenario.current_branch),
       world_(run_.at(position())),
+      activity_(Playback{.is_playing = true}),
       recorded_until_(scenario.until),
       recorded_branch_(scenario.current_branch),
       checkpoints_(scenario.checkpoints),
       bookmarks_(scenario.bookmarks) {}
+
+Session::Playback Session::playback() const {
+    if (const auto* seek = std::get_if<Seek>(&activity_)) return seek->afterwards;
+    const auto* current = std::get_if<Playback>(&activity_);
+    return current != nullptr ? *current : Playback{};
+}
+
+void Session::set_playback(Playback playback) {
+    finish_step();
+    if (auto* seek = std::get_if<Seek>(&activity_)) {
+        seek->afterwards = playback;
+    } else {
+        activity_ = playback;
+    }
+}
+
+void Session::set_playing(bool playing) {
+    set_playback({playing, playback().pause_at});
+}
+
+std::optional<sim::Time> Session::seek_target() const {
+    const auto* seek = std::get_if<Seek>(&activity_);
+    return seek != nullptr ? std::optional(seek->target) : std::nullopt;
+}
 
 sim::Time Session::end() const {
     const bool recorded = branch_ == recorded_branch_ || undo_.is_undone_prefix_of(branch_, recorded_branch_);
@@ -89,7 +115,7 @@ sim::Time Session::playback_limit() const {
 }
 
 bool Session::waits_for_user() const {
-    return !has_input_after(step_ ? step_->span().max : now_) && ends_in_manual_mode();
+    return !has_input_after(step() != nullptr ? step()->span().max : now_) && ends_in_manual_mode();
 }
 
 // A world with a burst of messages is slow to copy, so it is played on instead if only a few events have happened.
@@ -105,29 +131,26 @@ void Session::update_world() {
     }
 }
 
-void Session::go_to(sim::Time at) {
-    seek_target_ = std::clamp<sim::Time>(at, 0, playback_limit());
-    seek_start_ = std::min(*seek_target_, run_.known_until(branch_));
+void Session::go_to(sim::Time at, std::optional<sim::Time> rewind_to) {
+    const sim::Time target = std::clamp<sim::Time>(at, 0, playback_limit());
+    activity_ = Seek{std::min(target, run_.known_until(branch_)), target, rewind_to, playback()};
     remainder_ = 0;
     continue_seek();
 }
 
 void Session::continue_seek() {
     const sim::Time before = now_;
-    const sim::Time target = *seek_target_;
-    bool reached = simulate_until(target);
+    const Seek seek = std::get<Seek>(activity_);
+    bool reached = simulate_until(seek.target);
     // The engine stops at each violation, but a seek must continue past them.
     std::size_t passed_violations = 0;
-    while (!reached && seek_target_ && history().violations().size() > passed_violations) {
+    while (!reached && is_seeking() && history().violations().size() > passed_violations) {
         passed_violations = history().violations().size();
-        reached = simulate_until(target);
+        reached = simulate_until(seek.target);
     }
-    now_ = reached ? target : run_.known_until(branch_);
-    if (reached) seek_target_.reset();
-    if (!seek_target_ && rewind_to_) {
-        now_ = std::min(now_, *rewind_to_);
-        rewind_to_.reset();
-    }
+    now_ = reached ? seek.target : run_.known_until(branch_);
+    if (reached) activity_ = seek.afterwards;
+    if (!is_seeking() && seek.rewind_to) now_ = std::min(now_, *seek.rewind_to);
     if (now_ != before) pause_ = render::Pause::settled_at(now_);
 }
 
@@ -136,8 +159,7 @@ bool Session::simulate_until(sim::Time until) {
     const bool reached = run_.play_towards({branch_, until}, kEventsPerFrame);
     compare_with_recording();
     if (reached || !run_.full()) return reached;
-    playing_ = false;
-    seek_target_.reset();
+    activity_ = Playback{};
     pending_notice_ = Notice{.is_error = true, .key = "app.run_is_full", .values = {}};
     return false;
 }
@@ -165,24 +187,21 @@ void Session::compare_with_recording() {
 std::optional<Notice> Session::apply(const SessionAction& action) {
     finish_step();
     if (!keeps_step_origins(action, world_.config.time_mode)) step_origins_.clear();
-    if (!is_annotation(action)) {
-        seek_target_.reset();
-        rewind_to_.reset();
-        search_.reset();
-        stop_search_.reset();
-        if (!is_playback(action)) pause_at_.reset();
-    }
+    // The action cancels a seek or a search. Unless it only changes how time passes, it cancels a planned pause too.
+    if (!is_annotation(action)) activity_ = is_playback(action) ? playback() : Playback{playing()};
     std::optional<Notice> notice = std::visit([&](const auto& alternative) { return handle(alternative); }, action);
     // If the action has cancelled the seek that plays a long resume, that seek must still be completed.
-    if (settled() && !playing_ && !step_ && run_.is_resuming_after(position())) seek_target_ = now_ + 1;
+    const bool is_paused = std::holds_alternative<Playback>(activity_) && !playing();
+    if (is_paused && run_.is_resuming_after(position()))
+        activity_ = Seek{.from = now_, .target = now_ + 1, .afterwards = playback()};
     update_world();
     return notice;
 }
 
 Session::Result Session::handle(PlayOrPause) {
-    playing_ = !playing_;
+    set_playing(!playing());
     // A trace cannot go on after its end, so it plays again.
-    if (playing_ && now_ >= end() && !sim::Capabilities(run_.config()).can_simulate()) go_to(0);
+    if (playing() && now_ >= end() && !sim::Capabilities(run_.config()).can_simulate()) go_to(0);
     return {};
 }
 
@@ -197,7 +216,7 @@ Session::Result Session::handle(GoToStart) {
 }
 
 Session::Result Session::handle(GoToEnd) {
-    playing_ = false;
+    set_playing(false);
     go_to(end());
     return {};
 }
@@ -226,7 +245,7 @@ Session::Result Session::handle(CancelSeek) {
 Session::Result Session::handle(const ShowBranch& action) {
     if (action.branch == branch_ || !run_.has(action.branch)) return {};
     undo_.add({.before = position(), .after = action.branch, .at = now_});
-    playing_ = false;
+    set_playing(false);
     ++version_;
     switch_branch(action.branch);
     go_to(last_time_on(branch_));
@@ -237,8 +256,7 @@ Session::Result Session::handle(const ShowBranch& action) {
 Session::Result Session::handle(const ShowVariation& action) {
     handle(ShowBranch{run_.fork_before(branch_, action.variation.keep, action.variation.then)});
     go_to(action.from);
-    playing_ = true;
-    pause_at_ = action.until;
+    set_playback({.is_playing = true, .pause_at = action.until});
     return {};
 }
 
@@ -278,7 +296,7 @@ Session::Result Session::handle(const DeleteBranch& action) {
     undo_.add(step);
     ++version_;
     if (step.changes_branch()) {
-        playing_ = false;
+        set_playing(false);
         switch_branch(step.after);
         go_to(last_time_on(branch_));
     }
@@ -306,7 +324,7 @@ void Session::show_after_undo(std::optional<history::BranchTime> target) {
     switch_branch(target->branch);
     // Undo may have removed a temporary branch, whose id will be used again.
     last_time_on_.erase(last_time_on_.lower_bound(run_.branch_count()), last_time_on_.end());
-    playing_ = false;
+    set_playing(false);
     go_to(target->at);
 }
 
@@ -322,33 +340,29 @@ sim::Time Session::last_time_on(history::BranchId branch) const {
 
 void Session::tick(double seconds, double speed, sim::Time limit) {
     pause_.seconds += seconds;
-    if (step_) {
-        step_->advance(seconds);
-        now_ = step_->now();
-        if (step_->is_over()) step_.reset();
-    } else if (seek_target_) {
-        continue_seek();
-    } else if (search_) {
-        continue_search();
-    } else if (stop_search_) {
-        continue_stop_search();
-    } else {
-        advance_time(seconds, speed, limit);
-    }
-    if (!playing_ && !step_) begin_pause();
+    // Each of these may replace the activity, so none of them keeps a reference to it beyond that point.
+    std::visit(raft::Overloaded{
+                   [&](const Playback&) { advance_time(seconds, speed, limit); },
+                   [&](const Seek&) { continue_seek(); },
+                   [&](const EventSearch&) { continue_search(); },
+                   [&](const StopSearch&) { continue_stop_search(); },
+                   [&](const StepPlayback&) { continue_step(seconds); },
+               },
+               activity_);
+    if (!playing() && step() == nullptr) begin_pause();
     if (settled()) checkpoint_cache_.prepare_one(run_, branch_);
     update_world();
 }
 
 void Session::advance_time(double seconds, double speed, sim::Time limit) {
-    if (!playing_ || seconds * speed <= 0) return;
+    if (!playing() || seconds * speed <= 0) return;
     const double elapsed = seconds * speed * static_cast<double>(sim::kSecond) + remainder_;
     const double whole_micros = std::floor(elapsed);
     remainder_ = elapsed - whole_micros;
     const auto step = static_cast<sim::Time>(std::min(whole_micros, static_cast<double>(sim::kLatest)));
     sim::Time last = std::min(playback_limit(), sim::kLatest); // playback pauses when it gets here
     if (stop_ && *stop_ >= now_) last = std::min(last, *stop_);
-    if (pause_at_) last = std::min(last, *pause_at_);
+    last = std::min(last, playback().pause_at.value_or(last));
     const sim::Time until = std::min({now_ + step, last, limit});
     // If a frame cannot simulate all its events, simulated time passes more slowly.
     const sim::Time before = now_;
@@ -356,9 +370,7 @@ void Session::advance_time(double seconds, double speed, sim::Time limit) {
     now_ = reached ? until : run_.known_until(branch_);
     // A lesson decides itself where to stop.
     const bool is_violated = !stop_ && pause_at_violation(before);
-    if (now_ != last && !is_violated) return;
-    playing_ = false;
-    pause_at_.reset();
+    if (now_ == last || is_violated) activity_ = Playback{};
 }
 
 // Goes back to the first violation between `after` and now(), and returns whether there is one.
@@ -387,17 +399,14 @@ const why::WrongAnswer* Session::wrong_answer() const {
 }
 
 void Session::show_as_saved(sim::Time now) {
-    step_.reset();
-    playing_ = false;
-    rewind_to_ = now;
-    go_to(std::max(end(), now));
+    activity_ = Playback{};
+    go_to(std::max(end(), now), /*rewind_to=*/now);
     update_world();
 }
 
 void Session::play_part(sim::Range part) {
     show_as_saved(part.min);
-    playing_ = true;
-    pause_at_ = part.max;
+    set_playback({.is_playing = true, .pause_at = part.max});
 }
 
 BookmarkedRun Session::replace_run(std::string name, BookmarkedRun next, sim::Time at) {
@@ -414,15 +423,11 @@ BookmarkedRun Session::replace_run(std::string name, BookmarkedRun next, sim::Ti
 
 void Session::show(history::BranchTime position) {
     switch_branch(position.branch);
-    step_.reset();
+    activity_ = Playback{};
     step_origins_.clear();
     pause_ = render::Pause::settled_at(position.at);
     stop_.reset();
-    pause_at_.reset();
-    search_.reset();
-    stop_search_.reset();
     undo_.reset();
-    playing_ = false;
     run_.at(position); // simulates all the way now, where a seek could take several frames
     go_to(position.at);
     update_world();

@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <variant>
 #include <vector>
 
 #include "app/framework/action.h"
@@ -41,7 +42,8 @@ class Session {
     const std::string& name() const { return name_; }
     sim::Time now() const { return now_; }
     history::BranchTime position() const { return {branch_, now_}; }
-    bool playing() const { return playing_; }
+    // A run that is playing goes on to play after a seek, so this may be true during one.
+    bool playing() const { return playback().is_playing; }
     double speed() const { return speed_; }
 
     // Overrides the default limit on the number of events in the run.
@@ -83,12 +85,12 @@ class Session {
     // Sets the branch that is shown beside the current one. The speed of a step then allows for the messages and rings
     // of both branches.
     void set_compared_branch(std::optional<history::BranchId> branch) { compared_branch_ = branch; }
-    // Steps forward to this time.
+    // Pauses, and steps forward to this time.
     void step_to(sim::Time at);
     // Returns when the latest step began. Without a step by the user, that is the stop before the latest one.
     sim::Time start_of_last_step() const;
     // The step that is being played, or nullptr.
-    const StepPlayback* step() const { return step_ ? &*step_ : nullptr; }
+    const StepPlayback* step() const { return std::get_if<StepPlayback>(&activity_); }
     // Goes to the end of that step at once. Every action does that first.
     void finish_step();
     // Returns what the stage needs in order to draw `world`, which is at now() on a branch with these inputs.
@@ -96,14 +98,14 @@ class Session {
     render::Motion motion() const { return motion_of(world_, run_.inputs(branch_)); }
     // Returns whether the next frame will differ from this one: the run is playing, a step is being played, or the
     // messages are still gliding to their resting positions.
-    bool is_moving() const { return playing_ || step_ || pause_.seconds < render::kGlideSeconds; }
+    bool is_moving() const { return playing() || step() != nullptr || pause_.seconds < render::kGlideSeconds; }
 
     // Simulates another branch a little further toward now(). Returns whether it has caught up.
     bool advance_other_branch(history::BranchId branch);
 
     // Returns the target time of the seek in progress. A long seek takes several frames; any action except an
     // annotation cancels it.
-    std::optional<sim::Time> seek_target() const { return seek_target_; }
+    std::optional<sim::Time> seek_target() const;
     // The progress of a seek, or of a search during which time is frozen.
     struct Progress {
         sim::Time from = 0;
@@ -113,7 +115,7 @@ class Session {
     };
     std::optional<Progress> progress() const;
     // Returns whether no seek or search is in progress.
-    bool settled() const { return !seek_target_ && !search_ && !stop_search_; }
+    bool settled() const { return std::holds_alternative<Playback>(activity_) || step() != nullptr; }
 
     // Pauses at the time at which the run was saved, after simulating everything that was known then.
     void show_as_saved(sim::Time now);
@@ -129,7 +131,8 @@ class Session {
 
     // Makes playback pause at this time. nullopt removes the limit.
     void stop_at(std::optional<sim::Time> stop) { stop_ = stop; }
-    void set_playing(bool playing) { playing_ = playing; }
+    // A seek in progress goes on. A step is finished, and a search is cancelled.
+    void set_playing(bool playing);
 
     // Makes the current branch's inputs from index `first` on undoable. They are the user's own, from an earlier
     // session.
@@ -150,6 +153,31 @@ class Session {
     file::Scenario scenario() const;
 
   private:
+    // --- What the session is doing ---
+
+    struct Playback { // The session plays, or is paused.
+        bool is_playing = false;
+        std::optional<sim::Time> pause_at = {}; // playback pauses here once; pausing earlier keeps it
+    };
+    struct Seek { // The session simulates up to a time that is several frames away.
+        sim::Time from = 0;
+        sim::Time target = 0;
+        std::optional<sim::Time> rewind_to = {}; // where to go once the target is reached
+        Playback afterwards = {};
+    };
+    struct StopSearch { // The session looks for the end of a step forward.
+        sim::Time latest = 0;
+        sim::Time fallback = 0; // the step ends here if there is no stop up to `latest`
+        sim::Time searched_until = 0;
+    };
+    // The last three begin and end in a paused run.
+    using Activity = std::variant<Playback, Seek, EventSearch, StopSearch, StepPlayback>;
+
+    // Returns the playback that is in progress, or that follows the current activity.
+    Playback playback() const;
+    void set_playback(Playback playback);
+    bool is_seeking() const { return std::holds_alternative<Seek>(activity_); }
+
     // A notice for the user, if there is one.
     using Result = std::optional<Notice>;
     Result handle(PlayOrPause);
@@ -186,7 +214,7 @@ class Session {
     void advance_before_input();
     void switch_branch(history::BranchId branch);
     void show_after_undo(std::optional<history::BranchTime> target);
-    void go_to(sim::Time at);
+    void go_to(sim::Time at, std::optional<sim::Time> rewind_to = {});
     void continue_seek();
     bool simulate_until(sim::Time until);
     void play_step_from(sim::Time from);
@@ -194,6 +222,7 @@ class Session {
     void begin_pause();
     void advance_time(double seconds, double speed, sim::Time limit);
     bool pause_at_violation(sim::Time after);
+    void continue_step(double seconds);
     void continue_search();
     void continue_stop_search();
     sim::Time playback_limit() const;
@@ -207,27 +236,14 @@ class Session {
     sim::World world_;
     std::pair<history::Identity, std::size_t> world_source_; // its branch, and the number of inputs applied to it
 
-    bool playing_ = true;
+    Activity activity_;
     double speed_ = kDefaultSpeed;
     double remainder_ = 0; // a fraction of a microsecond, carried over so that the slowest speed still advances
-    std::optional<sim::Time> stop_;     // playback always pauses here
-    std::optional<sim::Time> pause_at_; // playback pauses here once
-    std::optional<sim::Time> seek_target_;
-    sim::Time seek_start_ = 0;
-    std::optional<sim::Time> rewind_to_; // where to go once the seek target is reached
-    std::optional<EventSearch> search_;
-    // A step forward whose end has not been found yet.
-    struct StopSearch {
-        sim::Time latest = 0;
-        sim::Time fallback = 0; // the step ends here if there is no stop up to `latest`
-        sim::Time searched_until = 0;
-    };
-    std::optional<StopSearch> stop_search_;
+    std::optional<sim::Time> stop_;          // see stop_at()
     mutable history::StopForecast forecast_; // a cache
 
     bool plays_steps_ = false;
     std::optional<history::BranchId> compared_branch_;
-    std::optional<StepPlayback> step_;
     std::vector<sim::Time> step_origins_; // where each of the latest consecutive steps forward began
     render::Pause pause_ = render::Pause::settled_at(-1);
 

@@ -58,7 +58,7 @@ std::optional<std::size_t> Session::plan_inputs(const ApplyInputs& action) {
 // Switching to manual mode pauses playback, and switching back starts it.
 void Session::follow_time_mode(const sim::Input& input) {
     if (const auto* set_mode = std::get_if<sim::SetTimeMode>(&input))
-        playing_ = set_mode->time_mode == sim::TimeMode::Timed;
+        set_playing(set_mode->time_mode == sim::TimeMode::Timed);
 }
 
 Session::Result Session::handle(const ApplyInputs& action) {
@@ -80,9 +80,9 @@ Session::Result Session::handle(const ApplyInputs& action) {
                .after = branch_,
                .input = *first,
                .dropped_actions = later_actions,
-               .at = seek_target_.value_or(now_)});
+               .at = seek_target().value_or(now_)});
     ++version_;
-    const bool is_animated = !playing_ && !seek_target_;
+    const bool is_animated = !playing() && !is_seeking();
     if (is_animated && now_ >= before.at + kManualStep) {
         // The manual clock has advanced, which is played like a step.
         step_origins_.push_back(before.at);

@@ -78,20 +78,21 @@ struct LastOccurrence {
 } // namespace
 
 std::optional<Session::Progress> Session::progress() const {
-    if (seek_target_) return Progress{.from = seek_start_, .to = *seek_target_, .now = now_, .is_search = false};
-    if (stop_search_) {
-        return Progress{
-            .from = now_, .to = stop_search_->latest, .now = stop_search_->searched_until, .is_search = true};
-    }
-    if (!search_) return std::nullopt;
-    return Progress{.from = search_->from(), .to = search_->latest(), .now = search_->at(), .is_search = true};
+    if (const auto* seek = std::get_if<Seek>(&activity_))
+        return Progress{.from = seek->from, .to = seek->target, .now = now_, .is_search = false};
+    if (const auto* search = std::get_if<StopSearch>(&activity_))
+        return Progress{.from = now_, .to = search->latest, .now = search->searched_until, .is_search = true};
+    if (const auto* search = std::get_if<EventSearch>(&activity_))
+        return Progress{.from = search->from(), .to = search->latest(), .now = search->at(), .is_search = true};
+    return std::nullopt;
 }
 
 void Session::step_to(sim::Time at) {
+    set_playing(false);
     const sim::Time from = now_;
     const render::Pause pause = pause_;
     go_to(at);
-    if (!seek_target_ && now_ > from) {
+    if (!is_seeking() && now_ > from) {
         pause_ = pause; // go_to() has put the picture at rest, which is right only for a jump
         play_step_from(from);
     }
@@ -108,14 +109,21 @@ void Session::play_step_from(sim::Time from) {
     }
     StepPlayback step(run_, branches, {from, now_});
     if (step.is_over()) return;
-    step_ = std::move(step);
+    activity_ = std::move(step);
     now_ = from;
 }
 
+void Session::continue_step(double seconds) {
+    auto& step = std::get<StepPlayback>(activity_);
+    step.advance(seconds);
+    now_ = step.now();
+    if (step.is_over()) activity_ = Playback{};
+}
+
 void Session::finish_step() {
-    if (!step_) return;
-    now_ = step_->span().max;
-    step_.reset();
+    if (step() == nullptr) return;
+    now_ = step()->span().max;
+    activity_ = Playback{};
     pause_ = render::Pause::settled_at(now_);
     update_world();
 }
@@ -129,7 +137,7 @@ void Session::begin_pause() {
 render::Motion Session::motion_of(const sim::World& world, const sim::InputSequence& inputs) const {
     return {.pause = pause_,
             .approaches = approaches_of(inputs, world, stop_.value_or(sim::kNever)),
-            .opacity = step_ ? step_->opacity() : 1};
+            .opacity = step() != nullptr ? step()->opacity() : 1};
 }
 
 // Goes back to where the last step forward began, which may be between two events. Returns false if there was no such
@@ -143,7 +151,7 @@ bool Session::return_to_step_origin() {
 }
 
 Session::Result Session::handle(StepToNextEvent) {
-    playing_ = false;
+    set_playing(false);
     step_origins_.push_back(now_);
     const sim::Time next = run_.next_event(position());
     if (next <= sim::kLatest) step_to(next);
@@ -151,13 +159,13 @@ Session::Result Session::handle(StepToNextEvent) {
 }
 
 Session::Result Session::handle(StepToPreviousEvent) {
-    playing_ = false;
+    set_playing(false);
     if (!return_to_step_origin()) go_to(history().event_before(now_));
     return {};
 }
 
 Session::Result Session::handle(const StepToStop& step) {
-    playing_ = false;
+    set_playing(false);
     const history::Highlights& known = history().highlights();
     if (!step.forward) {
         if (return_to_step_origin()) return {};
@@ -180,13 +188,12 @@ Session::Result Session::handle(const StepToStop& step) {
         search.latest = std::max({search.fallback, last_input, now_ + quiet_duration(world_)});
     }
     if (step.latest < search.latest) search.latest = search.fallback = step.latest;
-    stop_search_ = search;
+    activity_ = search;
     continue_stop_search();
     return take_notice();
 }
 
 Session::Result Session::handle(const StepTo& step) {
-    playing_ = false;
     std::erase_if(step_origins_, [&](sim::Time origin) { return origin >= std::min(now_, step.at); });
     if (step.at > now_) step_origins_.push_back(now_);
     step_to(step.at);
@@ -194,7 +201,7 @@ Session::Result Session::handle(const StepTo& step) {
 }
 
 sim::Time Session::start_of_last_step() const {
-    if (step_) return step_->span().min;
+    if (step() != nullptr) return step()->span().min;
     const auto origin =
         std::find_if(step_origins_.rbegin(), step_origins_.rend(), [&](sim::Time at) { return at < now_; });
     if (origin != step_origins_.rend()) return *origin;
@@ -204,11 +211,14 @@ sim::Time Session::start_of_last_step() const {
 }
 
 void Session::continue_stop_search() {
-    const StopSearch search = *stop_search_;
+    StopSearch search = std::get<StopSearch>(activity_);
     const auto forecast = forecast_.look_ahead(run_, position(), search.latest, kSearchEventsPerFrame);
-    stop_search_->searched_until = std::max(now_, forecast.final_until);
-    if (!forecast.is_complete) return;
-    stop_search_.reset();
+    if (!forecast.is_complete) {
+        search.searched_until = std::max(now_, forecast.final_until);
+        activity_ = search;
+        return;
+    }
+    activity_ = Playback{};
     const sim::Time next = forecast.stops.after(now_).value_or(sim::kNever);
     step_to(next <= search.latest ? next : search.fallback);
 }
@@ -219,22 +229,22 @@ history::StopInterval Session::stop_interval() const {
 }
 
 Session::Result Session::handle(const SeekForward& action) {
-    playing_ = false;
+    set_playing(false);
     const sim::Time latest = std::min(now_ + action.within, sim::kLatest);
     if (const auto* condition = std::get_if<lesson::Condition>(&action.target)) {
         lesson::EventCounter empty_counter;
         empty_counter.listen_for(*condition);
         if (lesson::holds(*condition, {world_, empty_counter})) return Notice{.key = "sought.already", .values = {}};
     }
-    search_ = EventSearch(run_, position(), action.target, latest)
-                  .with_outcome(not_found_notice(action.target, "none", action.within, world_.config.names),
-                                action.immediate);
+    activity_ = EventSearch(run_, position(), action.target, latest)
+                    .with_outcome(not_found_notice(action.target, "none", action.within, world_.config.names),
+                                  action.immediate);
     continue_search();
     return take_notice();
 }
 
 Session::Result Session::handle(const SeekBackward& action) {
-    playing_ = false;
+    set_playing(false);
     const std::optional<sim::Time> found = std::visit(LastOccurrence{history(), now_}, action.target);
     if (!found) {
         const auto target =
@@ -247,10 +257,9 @@ Session::Result Session::handle(const SeekBackward& action) {
 
 // The run does not advance until the search ends.
 void Session::continue_search() {
-    const EventSearch::Status status = search_->advance(kSearchEventsPerFrame);
+    const EventSearch::Status status = std::get<EventSearch>(activity_).advance(kSearchEventsPerFrame);
     if (status == EventSearch::Status::Searching) return;
-    const EventSearch search = std::move(*search_);
-    search_.reset();
+    const EventSearch search = std::get<EventSearch>(std::exchange(activity_, Playback{}));
     if (status == EventSearch::Status::NotFound) {
         // "Nothing happens" is more informative than "this event does not happen".
         const bool quiet = search.is_quiescent() && search.at() == search.from();
@@ -258,8 +267,7 @@ void Session::continue_search() {
     } else if (search.immediate()) {
         step_to(search.at());
     } else {
-        pause_at_ = search.at();
-        playing_ = true;
+        activity_ = Playback{.is_playing = true, .pause_at = search.at()};
     }
 }
 
