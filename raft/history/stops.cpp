@@ -63,6 +63,8 @@ StopEvent::Topic topic_of(StopKind kind, const Record& record) {
     return topic;
 }
 
+constexpr StopEvent::Topic kCatchingUpWithLoad{.kind = StopKind::StoresEntries};
+
 // Returns whether the same event may happen again with every heartbeat or timeout, and change nothing.
 bool may_repeat_endlessly(StopKind kind, const Record& record) {
     const bool is_for_client = record.kind == Record::Kind::Client || record.is(NodeEventKind::RedirectsClient) ||
@@ -180,6 +182,34 @@ std::optional<StopKind> classify_election_event(const sim::World& world, const R
     return std::nullopt;
 }
 
+bool is_election_event(const Record& record) {
+    return record.is(NodeEventKind::StartsElection) || record.is(NodeEventKind::AdoptsTerm) ||
+           record.is(NodeEventKind::GrantsVote) || record.is(NodeEventKind::RefusesVote) ||
+           record.is(NodeEventKind::CountsVote) || record.is(NodeEventKind::CountsRefusal);
+}
+
+// Returns whether this event of an election belongs to a candidate that is confined to a minority.
+bool is_of_futile_election(const sim::World& world, const Record& record) {
+    const bool is_candidates_event = record.role() != raft::Role::Follower && !record.is(NodeEventKind::RefusesVote);
+    const raft::NodeId candidate = is_candidates_event ? record.node : record.peer;
+    return candidate < world.node_count() && is_confined_to_minority(world, candidate);
+}
+
+bool is_reply_to_leader(const Record& message, raft::NodeId leader) {
+    return !message.is(sim::MessageEvent::Kind::Sent) && !message.is(Record::kFromClient) && message.node == leader &&
+           message.has_body<raft::AppendEntriesReply>();
+}
+
+std::optional<StopKind> classify_client_event(const Page& page, const Record& record) {
+    using Kind = sim::ClientEvent::Kind;
+    if (record.is(Record::kFromLoad)) return std::nullopt;
+    const sim::ClientEvent event = page.client_event_of(record);
+    // The answer to a write says no more than its commit has said.
+    const bool gets_value = event.kind == Kind::Done && event.command.op == raft::Op::Get;
+    if (event.kind == Kind::Asks || event.kind == Kind::Failed || gets_value) return StopKind::Other;
+    return std::nullopt;
+}
+
 // Settings at time 0 only set the scene.
 bool is_initial_setting(const Record& record, const sim::InputTraits& traits) {
     using sim::ActsOn;
@@ -196,22 +226,19 @@ sim::Time max_gap_in_stop(const sim::Config& config) {
     return std::min(round_trip, config.timing.election.min / 3);
 }
 
-// --- Choosing the events ---
+// --- Adding records ---
 
 void Stops::add(const sim::World& world, const Page& page, const Record& record, bool is_wrong_answer) {
-    std::optional<StopKind> kind;
-    if (record.kind == Record::Kind::Input) {
-        add_input(world, page, record);
-    } else if (!sim::Capabilities(world).knows_all_events()) {
-        if (!is_minor(page, record)) kind = StopKind::Other;
-    } else if (record.kind == Record::Kind::Message) {
-        kind = classify_message(world, record);
-    } else if (record.kind == Record::Kind::NodeEvent) {
-        kind = classify_node_event(world, page, record);
-    } else if (record.kind == Record::Kind::Client) {
-        kind = is_wrong_answer ? StopKind::Flawed : classify_client_event(page, record);
+    if (record.kind == Record::Kind::Input) return add_input(world, page, record);
+    if (!sim::Capabilities(world).knows_all_events()) {
+        if (!is_minor(page, record)) add_event(world, page, record, StopKind::Other);
+        return;
     }
-    if (kind) add_event(world, page, record, *kind);
+    const std::optional<StopKind> kind = classify(world, page, record, is_wrong_answer);
+    const bool is_repetition =
+        kind && may_repeat_endlessly(*kind, record) && repeats_topic(record, topic_of(*kind, record));
+    remember(world, page, record, kind);
+    if (kind && !is_repetition) add_event(world, page, record, *kind);
 }
 
 void Stops::add_violation(sim::Time at, std::uint64_t number) {
@@ -223,12 +250,12 @@ void Stops::add_violation(sim::Time at, std::uint64_t number) {
 void Stops::add_input(const sim::World& world, const Page& page, const Record& record) {
     const sim::InputTraits traits = sim::traits_of(page.input_of(record));
     if (record.is_input<sim::Kill>()) {
-        followed_terms_[record.node] = 0;
-        leaders_.remove(record.node);
+        context_.followed_terms[record.node] = 0;
+        context_.leaders.remove(record.node);
     }
     if (traits.meaning != sim::InputMeaning::ClientRequest) {
-        recent_topics_.clear();
-        futile_term_ = 0;
+        context_.recent_topics.clear();
+        context_.futile_term = 0;
     }
     // In manual mode every event has a trigger, so only the event decides whether there is a stop.
     const bool is_trigger = traits.meaning == sim::InputMeaning::Trigger;
@@ -240,64 +267,44 @@ void Stops::add_input(const sim::World& world, const Page& page, const Record& r
     if (!is_trigger) first_open_ = events_.size();
 }
 
-std::optional<StopKind> Stops::classify_message(const sim::World& world, const Record& record) {
-    if (record.is(sim::MessageEvent::Kind::Sent)) {
-        if (record.last != 0 && record.has_body<raft::AppendEntries>() && brings_new_entries(world, record))
-            return StopKind::SendsEntries;
-    } else if (record.is(Record::kFromClient)) {
-        is_first_attempt_ = std::erase(first_attempts_, record.client) > 0;
-    } else if (record.node == new_leader_ && record.has_body<raft::AppendEntriesReply>()) {
-        new_leader_ = raft::kNobody;
-        if (leaders_.size() > 1) return StopKind::TwoLeaders;
-    }
+// --- Classifying a record ---
+
+std::optional<StopKind> Stops::classify(const sim::World& world, const Page& page, const Record& record,
+                                        bool is_wrong_answer) const {
+    if (record.kind == Record::Kind::Message) return classify_message(world, record);
+    if (record.kind == Record::Kind::NodeEvent) return classify_node_event(world, page, record);
+    if (record.kind != Record::Kind::Client) return std::nullopt;
+    return is_wrong_answer ? StopKind::Flawed : classify_client_event(page, record);
+}
+
+std::optional<StopKind> Stops::classify_message(const sim::World& world, const Record& record) const {
+    const bool sends_entries =
+        record.is(sim::MessageEvent::Kind::Sent) && record.last != 0 && record.has_body<raft::AppendEntries>();
+    if (sends_entries && brings_new_entries(world, record)) return StopKind::SendsEntries;
+    if (is_reply_to_leader(record, context_.new_leader) && context_.leaders.size() > 1) return StopKind::TwoLeaders;
     return std::nullopt;
 }
 
-std::optional<StopKind> Stops::classify_client_event(const Page& page, const Record& record) {
-    using Kind = sim::ClientEvent::Kind;
-    if (record.is(Record::kFromLoad)) return std::nullopt;
-    const sim::ClientEvent event = page.client_event_of(record);
-    if (event.kind == Kind::Asks) first_attempts_.push_back(event.client);
-    // The answer to a write says no more than its commit has said.
-    const bool gets_value = event.kind == Kind::Done && event.command.op == raft::Op::Get;
-    if (event.kind == Kind::Asks || event.kind == Kind::Failed || gets_value) return StopKind::Other;
-    return std::nullopt;
-}
-
-std::optional<StopKind> Stops::classify_node_event(const sim::World& world, const Page& page, const Record& record) {
-    const auto event = static_cast<NodeEventKind>(record.subkind);
-    const bool accepts_leader = event == NodeEventKind::AcceptsHeartbeat || event == NodeEventKind::AppendsEntries ||
-                                event == NodeEventKind::InstallsSnapshot;
-    const bool is_first_contact =
-        accepts_leader && std::exchange(followed_terms_[record.node], record.term) != record.term;
+std::optional<StopKind> Stops::classify_node_event(const sim::World& world, const Page& page,
+                                                   const Record& record) const {
     if (handles_load(world, page, record)) {
         // A slow follower catches up with a load all the time, so only the first time after an action is a stop.
-        if (!catches_up(world, record) || repeats_topic(record, {.kind = StopKind::StoresEntries})) return std::nullopt;
+        if (!catches_up(world, record) || repeats_topic(record, kCatchingUpWithLoad)) return std::nullopt;
     }
 
+    const bool is_after_futile_election = context_.futile_term != 0 && record.term != context_.futile_term;
+    if (is_after_futile_election && is_election_event(record) && is_of_futile_election(world, record))
+        return std::nullopt;
+
     std::optional<StopKind> kind;
-    switch (event) {
+    switch (static_cast<NodeEventKind>(record.subkind)) {
         case NodeEventKind::AcceptsHeartbeat:
-            if (is_first_contact) kind = StopKind::Follows;
+            if (context_.followed_terms[record.node] != record.term) kind = StopKind::Follows;
             break;
-        case NodeEventKind::BecomesLeader:
-            leaders_.insert(record.node);
-            new_leader_ = record.node;
-            kind = StopKind::Elected;
-            break;
+        case NodeEventKind::BecomesLeader: kind = StopKind::Elected; break;
         case NodeEventKind::StepsDown:
             if (record.rule == raft::Rule::FollowLeaderOfThisTerm) kind = StopKind::Concedes;
-            if (leaders_.contains(record.node)) kind = StopKind::Deposed;
-            leaders_.remove(record.node);
-            break;
-        case NodeEventKind::StartsElection:
-        case NodeEventKind::AdoptsTerm:
-        case NodeEventKind::GrantsVote:
-        case NodeEventKind::RefusesVote:
-        case NodeEventKind::CountsVote:
-        case NodeEventKind::CountsRefusal:
-            if (repeats_futile_election(world, record)) return std::nullopt;
-            kind = classify_election_event(world, record);
+            if (context_.leaders.contains(record.node)) kind = StopKind::Deposed;
             break;
         case NodeEventKind::AppendsRequest:
         case NodeEventKind::AppendsEntries:
@@ -310,10 +317,11 @@ std::optional<StopKind> Stops::classify_node_event(const sim::World& world, cons
         case NodeEventKind::LearnsCommit: kind = classify_log_event(world, record); break;
         case NodeEventKind::RedirectsClient:
         case NodeEventKind::RefusesRequest:
-            if (is_first_attempt_) kind = StopKind::Other;
+            if (context_.is_first_attempt) kind = StopKind::Other;
             break;
         case NodeEventKind::QueuesRead: // a leader without a majority queues each retry again
-            if (is_first_attempt_ || ClusterSummary(world).reaches_majority(record.node)) kind = StopKind::Other;
+            if (context_.is_first_attempt || ClusterSummary(world).reaches_majority(record.node))
+                kind = StopKind::Other;
             break;
         case NodeEventKind::RecognizesRetry: // without an entry to wait for, the leader answers it
             if (record.last == 0) kind = StopKind::Other;
@@ -322,22 +330,24 @@ std::optional<StopKind> Stops::classify_node_event(const sim::World& world, cons
         case NodeEventKind::CountsPreVote:     // and here that of the voters
         case NodeEventKind::CountsPreVoteRefusal: break;
         default:
-            if (!is_minor(page, record)) kind = StopKind::Other;
+            if (is_election_event(record)) {
+                kind = classify_election_event(world, record);
+            } else if (!is_minor(page, record)) {
+                kind = StopKind::Other;
+            }
     }
     if (record.is(Record::kIgnored) && (kind || !is_minor(page, record))) return StopKind::Flawed;
     return kind;
 }
 
-std::optional<StopKind> Stops::classify_log_event(const sim::World& world, const Record& record) {
+std::optional<StopKind> Stops::classify_log_event(const sim::World& world, const Record& record) const {
     switch (static_cast<NodeEventKind>(record.subkind)) {
         case NodeEventKind::AppendsRequest: return StopKind::AppendsRequest;
         case NodeEventKind::Commits: return StopKind::Commits;
         case NodeEventKind::LearnsCommit: return StopKind::LearnsCommit;
-        case NodeEventKind::AppendsEntries:
-            if (catches_up(world, record)) is_repairing_ = true;
-            return StopKind::StoresEntries;
-        case NodeEventKind::RemovesConflict: is_repairing_ = true; return StopKind::ReplacesEntries;
-        case NodeEventKind::BacksUp: is_repairing_ = true; return StopKind::BacksUp;
+        case NodeEventKind::AppendsEntries: return StopKind::StoresEntries;
+        case NodeEventKind::RemovesConflict: return StopKind::ReplacesEntries;
+        case NodeEventKind::BacksUp: return StopKind::BacksUp;
         case NodeEventKind::RejectsEntries:
             if (has_role(world, record.peer, raft::Role::Leader)) return StopKind::RejectsEntries;
             break;
@@ -347,8 +357,7 @@ std::optional<StopKind> Stops::classify_log_event(const sim::World& world, const
             break;
         case NodeEventKind::MatchAdvances: {
             const raft::Node& leader = world.servers[record.node].node;
-            if (!is_repairing_ || !logs_end_alike(world, leader)) break;
-            is_repairing_ = false;
+            if (!context_.is_repairing || !logs_end_alike(world, leader)) break;
             const bool is_about_to_commit =
                 leader.commit_index < leader.log.last_index() && leader.log.last_term() == leader.current_term;
             // Logs that end alike are equal only by the Log Matching Property.
@@ -360,23 +369,63 @@ std::optional<StopKind> Stops::classify_log_event(const sim::World& world, const
     return std::nullopt;
 }
 
-bool Stops::repeats_futile_election(const sim::World& world, const Record& record) {
-    const bool is_candidates_event = record.role() != raft::Role::Follower && !record.is(NodeEventKind::RefusesVote);
-    const raft::NodeId candidate = is_candidates_event ? record.node : record.peer;
-    if (candidate >= world.node_count() || !is_confined_to_minority(world, candidate)) return false;
-    if (futile_term_ == 0) futile_term_ = record.term;
-    return record.term != futile_term_;
+bool Stops::repeats_topic(const Record& record, const Topic& topic) const {
+    return std::ranges::any_of(context_.recent_topics, [&](const RecentTopic& recent) {
+        return recent.is_replaced_by(record, topic) && recent.topic == topic;
+    });
 }
 
-// Also remembers the topic.
-bool Stops::repeats_topic(const Record& record, const Topic& topic) {
-    const auto recent = std::ranges::find_if(recent_topics_, [&](const RecentTopic& other) {
-        return other.node == record.node && other.peer == record.peer && other.topic.kind == topic.kind &&
-               other.topic.subkind == topic.subkind;
-    });
-    if (recent != recent_topics_.end()) return std::exchange(recent->topic, topic) == topic;
-    recent_topics_.push_back({record.node, record.peer, topic});
-    return false;
+// --- Remembering a record ---
+
+void Stops::remember(const sim::World& world, const Page& page, const Record& record, std::optional<StopKind> kind) {
+    if (record.kind == Record::Kind::NodeEvent) {
+        remember_node_event(world, page, record, kind.has_value());
+    } else if (record.kind == Record::Kind::Message) {
+        if (record.is(Record::kFromClient) && !record.is(sim::MessageEvent::Kind::Sent))
+            context_.is_first_attempt = std::erase(context_.first_attempts, record.client) > 0;
+        if (is_reply_to_leader(record, context_.new_leader)) context_.new_leader = raft::kNobody;
+    } else if (record.kind == Record::Kind::Client && kind == StopKind::Other) {
+        const sim::ClientEvent event = page.client_event_of(record);
+        if (event.kind == sim::ClientEvent::Kind::Asks) context_.first_attempts.push_back(event.client);
+    }
+    if (kind && may_repeat_endlessly(*kind, record)) remember_topic(record, topic_of(*kind, record));
+}
+
+void Stops::remember_node_event(const sim::World& world, const Page& page, const Record& record, bool is_stop) {
+    switch (static_cast<NodeEventKind>(record.subkind)) {
+        case NodeEventKind::AcceptsHeartbeat:
+        case NodeEventKind::InstallsSnapshot: context_.followed_terms[record.node] = record.term; break;
+        case NodeEventKind::AppendsEntries:
+            context_.followed_terms[record.node] = record.term;
+            if (!is_stop || !catches_up(world, record)) break;
+            context_.is_repairing = true;
+            if (handles_load(world, page, record)) remember_topic(record, kCatchingUpWithLoad);
+            break;
+        case NodeEventKind::RemovesConflict:
+        case NodeEventKind::BacksUp: context_.is_repairing = true; break;
+        case NodeEventKind::MatchAdvances:
+            if (context_.is_repairing) context_.is_repairing = !logs_end_alike(world, world.servers[record.node].node);
+            break;
+        case NodeEventKind::BecomesLeader:
+            context_.leaders.insert(record.node);
+            context_.new_leader = record.node;
+            break;
+        case NodeEventKind::StepsDown: context_.leaders.remove(record.node); break;
+        default:
+            if (context_.futile_term == 0 && is_election_event(record) && is_of_futile_election(world, record))
+                context_.futile_term = record.term;
+    }
+}
+
+void Stops::remember_topic(const Record& record, const Topic& topic) {
+    std::vector<RecentTopic>& topics = context_.recent_topics;
+    const auto recent =
+        std::ranges::find_if(topics, [&](const RecentTopic& other) { return other.is_replaced_by(record, topic); });
+    if (recent == topics.end()) {
+        topics.push_back({record.node, record.peer, topic});
+    } else {
+        recent->topic = topic;
+    }
 }
 
 // --- Grouping the events ---
@@ -386,11 +435,8 @@ void Stops::add_event(const sim::World& world, const Page& page, const Record& r
                     .number = page.number_of(record),
                     .topic = topic_of(kind, record),
                     .is_repetitive = is_late_probe(world, kind, record)};
-    const bool is_simulated = sim::Capabilities(world).knows_all_events();
-    if (is_simulated && may_repeat_endlessly(kind, record) && repeats_topic(record, event.topic)) return;
-
     // A trace need not report causes, so all that a node does at one time counts as a step.
-    const std::uint64_t cause = is_simulated ? page.cause_of(record) : 1;
+    const std::uint64_t cause = sim::Capabilities(world).knows_all_events() ? page.cause_of(record) : 1;
     const int weight = weight_of(page, record);
     const bool is_same_step =
         newest_cause_ != 0 && cause == newest_cause_ && record.node == newest_node_ && record.at == events_.back().at;

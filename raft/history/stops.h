@@ -111,15 +111,42 @@ class Stops {
         raft::NodeId node = raft::kNobody;
         raft::NodeId peer = raft::kNobody;
         Topic topic;
+
+        // Returns whether `other`, as the topic of this record, takes the place of this one.
+        bool is_replaced_by(const Record& record, const Topic& other) const {
+            return node == record.node && peer == record.peer && topic.kind == other.kind &&
+                   topic.subkind == other.subkind;
+        }
     };
 
+    // What earlier records contribute to the kind of the next one.
+    struct Context {
+        // An action clears these two, so that its consequences are shown even if they have happened before.
+        std::vector<RecentTopic> recent_topics;
+        raft::Term futile_term = 0; // of the first election in a minority; 0: there was none
+
+        std::array<raft::Term, raft::kMaxNodes> followed_terms{}; // by node: the last term whose leader it has accepted
+        raft::NodeSet leaders;
+        raft::NodeId new_leader = raft::kNobody; // it has had no reply to AppendEntries yet
+        bool is_repairing = false;
+        std::vector<raft::ClientId> first_attempts; // the clients whose new request has not reached a node yet
+        bool is_first_attempt = false;              // of the request that was delivered last
+    };
+
+    // These return the kind of stop that a record is worth, if any. They see the context from before the record.
+    std::optional<StopKind> classify(const sim::World& world, const Page& page, const Record& record,
+                                     bool is_wrong_answer) const;
+    std::optional<StopKind> classify_message(const sim::World& world, const Record& record) const;
+    std::optional<StopKind> classify_node_event(const sim::World& world, const Page& page, const Record& record) const;
+    std::optional<StopKind> classify_log_event(const sim::World& world, const Record& record) const;
+    bool repeats_topic(const Record& record, const Topic& topic) const;
+
+    // These bring the context up to date after a record has been classified.
+    void remember(const sim::World& world, const Page& page, const Record& record, std::optional<StopKind> kind);
+    void remember_node_event(const sim::World& world, const Page& page, const Record& record, bool is_stop);
+    void remember_topic(const Record& record, const Topic& topic);
+
     void add_input(const sim::World& world, const Page& page, const Record& record);
-    std::optional<StopKind> classify_message(const sim::World& world, const Record& record);
-    std::optional<StopKind> classify_client_event(const Page& page, const Record& record);
-    std::optional<StopKind> classify_node_event(const sim::World& world, const Page& page, const Record& record);
-    std::optional<StopKind> classify_log_event(const sim::World& world, const Record& record);
-    bool repeats_futile_election(const sim::World& world, const Record& record);
-    bool repeats_topic(const Record& record, const Topic& topic);
     void add_event(const sim::World& world, const Page& page, const Record& record, StopKind kind);
     void remove_newest_event();
     void continue_stop(StopEvent& event, sim::Time max_gap);
@@ -133,16 +160,7 @@ class Stops {
     int newest_weight_ = 0;
     std::size_t first_open_ = 0; // no earlier event can be continued, because an action has come between
 
-    // An action clears these two, so that its consequences are shown even if they have happened before.
-    std::vector<RecentTopic> recent_topics_;
-    raft::Term futile_term_ = 0; // of the first election in a minority; 0: there was none
-
-    std::array<raft::Term, raft::kMaxNodes> followed_terms_{}; // by node: the last term whose leader it has accepted
-    raft::NodeSet leaders_;
-    raft::NodeId new_leader_ = raft::kNobody; // it has had no reply to AppendEntries yet
-    bool is_repairing_ = false;
-    std::vector<raft::ClientId> first_attempts_; // the clients whose new request has not reached a node yet
-    bool is_first_attempt_ = false;              // of the request that was delivered last
+    Context context_;
 };
 
 RAFTARIUM_ABI_END
