@@ -123,26 +123,3 @@ TaskSummary summarize_task(std::span<const HandInRow> rows, std::size_t task);
 
 RAFTARIUM_ABI_END
 } // namespace practice
-
-// Deprecated: the names that the first release used.
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
-using Account [[deprecated]] = practice::Account;
-using Flag [[deprecated]] = practice::HandInFlag;
-using Row [[deprecated]] = practice::HandInRow;
-using Status [[deprecated]] = practice::HandInStatus;
-using TaskSummary [[deprecated]] = practice::TaskSummary;
-[[deprecated]] inline constexpr auto kFlagNames = practice::kHandInFlagNames;
-[[deprecated]] inline constexpr auto kStatusNames = practice::kHandInStatusNames;
-using practice::add_rows;
-using practice::compare_rows;
-using practice::deciding_row;
-using practice::had_exercise;
-using practice::has_other_name;
-using practice::mark_row;
-using practice::max_points;
-using practice::points_of;
-using practice::summarize_task;
-using practice::total_points;
-RAFTARIUM_ABI_END
-} // namespace practice::detail

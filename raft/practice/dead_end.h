@@ -33,12 +33,3 @@ std::optional<explore::Request> dead_end_request(const Attempt& attempt);
 
 RAFTARIUM_ABI_END
 } // namespace practice
-
-// Deprecated: the names that the first release used.
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
-using DeadEnd [[deprecated]] = practice::DeadEnd;
-using practice::dead_end_request;
-using practice::evident_dead_end;
-RAFTARIUM_ABI_END
-} // namespace practice::detail

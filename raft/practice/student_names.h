@@ -18,11 +18,3 @@ bool names_agree(std::string_view a, std::string_view b);
 
 RAFTARIUM_ABI_END
 } // namespace practice
-
-// Deprecated: the names that the first release used.
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
-using practice::folded_name;
-using practice::names_agree;
-RAFTARIUM_ABI_END
-} // namespace practice::detail

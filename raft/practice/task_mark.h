@@ -49,15 +49,3 @@ bool is_offered(const Quiz& quiz, const std::string& given);
 
 RAFTARIUM_ABI_END
 } // namespace practice
-
-// Deprecated: the names that the first release used.
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
-using TaskMark [[deprecated]] = practice::TaskMark;
-using TaskOutcome [[deprecated]] = practice::TaskOutcome;
-using WrongAnswer [[deprecated]] = practice::WrongAnswer;
-[[deprecated]] inline constexpr auto kOutcomeNames = practice::kTaskOutcomeNames;
-using practice::is_offered;
-using practice::mark_task;
-RAFTARIUM_ABI_END
-} // namespace practice::detail

@@ -229,9 +229,4 @@ std::string describe_difference(sim::Time at) {
     return "was recorded with another version, and plays differently from " + file::write_milliseconds(at) + " ms on";
 }
 
-void detail::append_item(std::string& list, std::string_view item, std::string_view separator) {
-    if (!list.empty()) list += separator;
-    list += item;
-}
-
 } // namespace raftarium

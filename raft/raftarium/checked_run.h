@@ -64,17 +64,3 @@ std::string describe(const check::Finding& finding, const sim::NodeNames& names 
 std::string describe_difference(sim::Time at);
 
 } // namespace raftarium
-
-// Deprecated: the names that the first release used.
-namespace raftarium::detail {
-using CheckedRun [[deprecated]] = raftarium::CheckedRun;
-using ShouldContinue [[deprecated]] = raftarium::ShouldContinue;
-[[deprecated("use raft::join")]] void append_item(std::string& list, std::string_view item,
-                                                  std::string_view separator = ", ");
-using raftarium::describe;
-using raftarium::describe_difference;
-using raftarium::end_of;
-using raftarium::failure_of;
-using raftarium::parse_run;
-using raftarium::run_checked;
-} // namespace raftarium::detail

@@ -12,7 +12,7 @@ namespace {
 
 bool is_key_of_button(const PageKeys& keys, const ActionButton& button) {
     if (button.choice) return keys.choice == button.choice;
-    return (keys.enter && button.is_primary) || (keys.next && button.key == "practice.next");
+    return (keys.enter && button.is_primary) || (keys.next && button.is_next);
 }
 
 // Draws a band across the top of the page, and leaves the cursor below it.

@@ -51,11 +51,12 @@ struct ActionButton {
     std::string_view key; // the catalog key of its label, and its id
     bool is_enabled = true;
     bool is_primary = false;
+    bool is_next = false; // it leads to the next question or task
     bool begins_row = false;
     std::optional<std::size_t> choice = {}; // the index of the answer that the button gives, if any
 };
 // Draws the button, and returns whether the user has clicked it or pressed its key. The key is a digit for a choice,
-// Enter for the primary button, and → for Next.
+// Enter for the primary button, and → for the one that leads on.
 bool page_button(const PageContext& context, const ActionButton& button);
 // Adds the action if the button is pressed.
 void action_button(const PageContext& context, const ActionButton& button, const Action& action);

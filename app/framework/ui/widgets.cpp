@@ -122,13 +122,6 @@ bool primary_button(const Style& style, const char* label, bool enabled) {
     return pressed;
 }
 
-bool raised_button(const Style& style, const char* label) {
-    push_button_colors(style.theme.surface, style.theme.border, style.theme.text);
-    const bool pressed = ImGui::Button(label, {button_width(style, label), 0});
-    pop_button_colors();
-    return pressed;
-}
-
 float row_padding_y(const Style& style, float min_padding) {
     return std::round(std::max(min_padding, (style.touch_size - ImGui::GetTextLineHeight()) / 2));
 }

@@ -12,9 +12,6 @@ namespace app {
 // A dark button for the most important action.
 bool primary_button(const Style& style, const char* label, bool enabled = true);
 
-// An ordinary button for a bar whose background has the color of ordinary buttons.
-bool raised_button(const Style& style, const char* label);
-
 // A button that looks like text. Its background appears only while it is hovered.
 bool flat_button(const Style& style, const char* label);
 

@@ -358,7 +358,7 @@ void ChallengeScreen::draw_buttons(const PageContext& context, const ChallengeVi
         action_button(context, {.key = "lesson.continue", .is_primary = true}, NextInLecture{});
     } else if (player_.is_finished()) {
         view.draw_replay_button();
-        action_button(context, {.key = "practice.next", .is_primary = true}, ContinueTask{});
+        action_button(context, {.key = "practice.next", .is_primary = true, .is_next = true}, ContinueTask{});
     } else {
         action_button(context, {.key = "practice.hint", .is_enabled = player_.has_more_hints()}, AskForHint{});
         draw_move_count(context.style, player_);

@@ -220,7 +220,7 @@ void ExamScreen::draw_question(const PageContext& context, const ExamQuestion& q
         if (page_button(context, {"practice_exam.overview"}))
             context.actions.emplace_back(TurnToPage{{}, questions_.size()});
         // An unanswered question can be left for later, but Next is highlighted only after an answer.
-        if (page_button(context, {.key = "practice.next", .is_primary = is_answered(question)}))
+        if (page_button(context, {.key = "practice.next", .is_primary = is_answered(question), .is_next = true}))
             context.actions.emplace_back(TurnToPage{{}, page_ + 1});
     };
     const float picture_height =

@@ -102,10 +102,13 @@ void QuestionScreen::draw_buttons(const PageContext& context) const {
     }
     if (view_.draw_check_button(context, player_)) return;
     const bool is_answered = player_.given() != nullptr;
-    action_button(
-        context,
-        {.key = "practice.next", .is_enabled = is_answered, .is_primary = true, .begins_row = player_.is_homework()},
-        ContinueTask{});
+    action_button(context,
+                  {.key = "practice.next",
+                   .is_enabled = is_answered,
+                   .is_primary = true,
+                   .is_next = true,
+                   .begins_row = player_.is_homework()},
+                  ContinueTask{});
 }
 
 } // namespace app

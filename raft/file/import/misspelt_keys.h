@@ -62,10 +62,3 @@ std::optional<TraceFileProblem> find_misspelt_key_in_files(std::span<const Trace
 
 RAFTARIUM_ABI_END
 } // namespace file
-
-// Deprecated: the names that the first release used.
-namespace file::detail {
-RAFTARIUM_ABI_BEGIN
-using file::find_misspelt_key;
-RAFTARIUM_ABI_END
-} // namespace file::detail

@@ -26,11 +26,3 @@ raft::Character first_entity(std::string_view text);
 
 RAFTARIUM_ABI_END
 } // namespace file
-
-// Deprecated: the names that the first release used.
-namespace file::detail {
-RAFTARIUM_ABI_BEGIN
-using file::first_entity;
-using file::guess_encodings;
-RAFTARIUM_ABI_END
-} // namespace file::detail
