@@ -36,7 +36,7 @@ void add_commands(const Style& style, const MenuContext& context, std::vector<Pa
         if (key.empty() || is_unavailable || repeats_last_entry || command.command == Command::Palette) continue;
         entries.push_back({.id = key,
                            .title = capitalized(std::string(style.text(key))),
-                           .remark = std::string(style.touch_size > 0 ? "" : command.keys.front()),
+                           .remark = std::string(style.touch_size > 0 ? "" : key_label(command.command)),
                            .outcome = outcome_of(command.command, state),
                            .keywords = std::string(command.help.empty() ? "" : style.text(command.help))});
         std::string& keywords = entries.back().keywords;

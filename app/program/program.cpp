@@ -182,7 +182,7 @@ DialogContext Program::dialog_context(const WindowContext& window) const {
             .session = document().session(),
             .view_state = view_state_,
             .lesson_draft = document().lesson_draft(),
-            .lesson_in_control = document().lesson_in_control(),
+            .policy = document().policy(),
             .suggested_path = suggested_path(overlays_.dialog),
             .saved_file = overlays_.dialog == Dialog::Save ? document().replaceable_file() : std::string(),
             .film_kinds = overlays_.dialog == Dialog::Film ? film_kinds_() : std::nullopt,
@@ -259,7 +259,7 @@ void Program::draw_window(double seconds, Actions& actions) {
     window_.draw(style(), context, top, plan_top_bar(style(), top, can_go_back(), is_embedded_, run_request), actions);
     accessibility_.end_frame(visit());
     // The buttons of a lesson change with its steps. If the focused one has gone, the lesson's card gets the focus.
-    const bool is_in_lesson = view_state_.keyboard_focus && !is_on_page() && document().lesson_in_control();
+    const bool is_in_lesson = view_state_.keyboard_focus && !is_on_page() && !document().policy().controls_time;
     if (focus_watch.release_lost_focus() && is_in_lesson && !ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup))
         view_state_.focus = ViewState::Focus::Card;
 }

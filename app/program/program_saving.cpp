@@ -56,7 +56,7 @@ void Program::save_web_page() {
     link.language.clear();
     link.step.reset();
     // The link to a shipped lesson has only its name. That to any other lesson has the run.
-    const bool is_own_lesson = document().lesson_in_control() && !link.run.empty();
+    const bool is_own_lesson = !document().policy().is_users_run && !link.run.empty();
     if (!is_own_lesson) return offer_web_page({title, link.run, link_parameters(link)});
     const std::string& path = document().origin().file;
     const std::optional<std::string> text = path == "-" ? std::nullopt : read_user_file(path);
@@ -102,7 +102,7 @@ void Program::copy_run() {
 
 PictureContents Program::picture_contents() const {
     return {.title = play_.run->name(),
-            .narration = document().lesson_in_control() ? play_.run->lesson_text() : std::string(),
+            .narration = !document().policy().has_captions ? play_.run->lesson_text() : std::string(),
             .lesson = lesson()};
 }
 
@@ -134,7 +134,7 @@ void Program::record(const RecordFilm& film) {
     if (const auto* error = std::get_if<std::string>(&writer)) return show_error(overlays_, "error.export", *error);
     const Session& session = document().session();
     history::Run run(session.run().config(), session.run().inputs(session.position().branch).to_vector());
-    const bool is_slowed = settings().slow_motion && !document().lesson_in_control();
+    const bool is_slowed = settings().slow_motion && document().policy().has_captions;
     film_.emplace(std::get<std::unique_ptr<FilmWriter>>(std::move(writer)), film, std::move(run),
                   is_slowed ? SlowMotion::Everything : SlowMotion::Off);
     const double seconds = static_cast<double>(film_->progress().frame_count) / kFilmFrameRate;

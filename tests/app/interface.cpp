@@ -418,8 +418,6 @@ void Interface::type(std::string_view text) {
 }
 
 void Interface::press(std::string_view key_name) {
-    constexpr std::string_view kDigits = "1 … 9"; // stands for any digit, of which "1" is pressed
-    if (key_name.ends_with(kDigits)) key_name.remove_suffix(kDigits.size() - 1);
     ImGuiKeyChord modifiers = 0;
     for (const auto& [name, modifier] : {std::pair(std::string_view("Ctrl "), ImGuiMod_Ctrl),
                                          {std::string_view("Shift "), ImGuiMod_Shift},

@@ -128,7 +128,7 @@ class Interface {
 
     void key(ImGuiKey key, ImGuiKeyChord modifiers = 0);
     void type(std::string_view text);
-    // Presses a key by its name in the command table, such as "Ctrl Shift S".
+    // Presses a key by its label, such as "Ctrl Shift S".
     void press(std::string_view key_name);
     // Queues a press and its release without drawing a frame, like fast typing during a slow frame.
     void queue(ImGuiKey key, ImGuiKeyChord modifiers = 0);

@@ -34,7 +34,7 @@ class Monkey {
 
     void press_some_key() {
         const app::CommandInfo& command = app::all_commands()[random_below(app::all_commands().size())];
-        const std::string_view key = command.keys[random_below(2)];
+        const std::string key = app::label_of(command.keys[random_below(2)], /*digit=*/1);
         ui_.press(key.empty() || command.command == app::Command::Quit ? "Esc" : key);
     }
 

@@ -47,7 +47,7 @@ Outcome press_highlighted(const CommandState& state) {
 Outcome lesson_back(const CommandState& state) {
     if (state.is_in_lecture) return {{PreviousInLecture{}}};
     if (state.is_on_page) return {{PageBack{}}};
-    return only_if(!state.lesson_in_control() || state.lesson->step() > 0, LessonBack{}, "keys.why_first_step");
+    return only_if(state.policy().controls_time || state.lesson->step() > 0, LessonBack{}, "keys.why_first_step");
 }
 
 // Returns whether "next" and "back" only step through a run, rather than through a lesson, a page or a lecture.
@@ -254,7 +254,7 @@ Outcome open_menu(const CommandState& state) {
 
 // Adds a bookmark at this moment, named by its time, or removes the one that is there.
 Outcome bookmark(const CommandState& state) {
-    if (state.lesson_in_control()) return unavailable("keys.why_bookmark_led");
+    if (!state.policy().has_bookmarks) return unavailable("keys.why_bookmark_led");
     const sim::Time now = state.session.now();
     const bool exists = std::ranges::count(state.session.bookmarks(), now, &sim::Bookmark::at) > 0;
     if (exists) return {{SetBookmark{now, std::nullopt}, ShowNotice{{.key = "save_lesson.bookmark_removed"}}}};
@@ -266,14 +266,14 @@ Outcome bookmark(const CommandState& state) {
 
 Outcome compare_branches(const CommandState& state) {
     if (state.view_state.compared_branch) return {{Compare{}}};
-    if (state.lesson_in_control()) return unavailable("keys.why_compare_led");
+    if (!state.policy().has_branches) return unavailable("keys.why_compare_led");
     const auto other = default_comparison_branch(state.session);
     return other ? Outcome{{Compare{other}}} : unavailable("keys.why_compare");
 }
 
 // Switches to the next row of the branch tree, wrapping around after the last.
 Outcome next_branch(const CommandState& state) {
-    if (state.lesson_in_control()) return unavailable("keys.why_compare_led");
+    if (!state.policy().has_branches) return unavailable("keys.why_compare_led");
     const auto tree = branch_tree(state.session, state.lesson != nullptr);
     if (tree.empty()) return unavailable("keys.why_future");
     const auto current = std::ranges::find(tree, state.session.position().branch, &BranchRow::branch);
@@ -285,7 +285,7 @@ Outcome next_branch(const CommandState& state) {
 Outcome ask_next_question(const CommandState& state) {
     const ViewState& view_state = state.view_state;
     // In a lesson, the first question is about what the step has just shown.
-    if (state.lesson_in_control() && !view_state.selected && !view_state.tabs.contains(Tab::Why))
+    if (!state.policy().arranges_panels && !view_state.selected && !view_state.tabs.contains(Tab::Why))
         return {{AskWhyNot{}}};
     const std::vector<why::Claim> claims = why::false_claims(view_state.selected, state.world);
     const auto current = std::ranges::find_if(
@@ -336,105 +336,123 @@ constexpr unsigned kTextSizeTraits = Repeats | WorksInHelp;
 
 // In the order of the help.
 constexpr auto kCommands = std::to_array<CommandInfo>({
-    {Command::PlayOrPause, {"Space"}, "keys.play", "", play_or_pause},
-    {Command::Next, {"→", "PgDn"}, "keys.next", "", go_forward, Repeats | kClickerTraits, "→  PgDn"},
-    {Command::Previous, {"←", "PgUp"}, "keys.previous", "", go_backward, Repeats | kClickerTraits, "←  PgUp"},
-    {Command::NextOfKind, {"Shift →"}, "keys.next_of_kind", "menu.next_of_kind", next_of_kind, Repeats, "Shift → ←"},
+    {Command::PlayOrPause, {Key::Space}, "keys.play", "", play_or_pause},
+    {Command::Next, {Key::Right, Key::PageDown}, "keys.next", "", go_forward, Repeats | kClickerTraits, "→  PgDn"},
+    {Command::Previous,
+     {Key::Left, Key::PageUp},
+     "keys.previous",
+     "",
+     go_backward,
+     Repeats | kClickerTraits,
+     "←  PgUp"},
+    {Command::NextOfKind,
+     {shift(Key::Right)},
+     "keys.next_of_kind",
+     "menu.next_of_kind",
+     next_of_kind,
+     Repeats,
+     "Shift → ←"},
     {Command::PreviousOfKind,
-     {"Shift ←"},
+     {shift(Key::Left)},
      "keys.next_of_kind",
      "menu.previous_of_kind",
      previous_of_kind,
      Repeats,
      "Shift → ←"},
-    {Command::RunUntil, {"U"}, "keys.run_until", "steps.run_until", open_or_close<Dialog::RunUntil>},
-    {Command::Start, {"Home"}, "keys.start", "menu.to_start", go_to_start},
-    {Command::End, {"End"}, "keys.end", "menu.to_end", go_to_end},
-    {Command::Slower, {"["}, "keys.speed", "menu.slower", slower, Repeats, "[  ]"},
-    {Command::Faster, {"]"}, "keys.speed", "menu.faster", faster, Repeats, "[  ]"},
-    {Command::Bookmark, {"B"}, "keys.bookmark", "", bookmark},
-    {Command::ManualMode, {"M"}, "keys.by_hand", "keys.group_manual", switch_manual_mode, ChangesCluster},
-    {Command::SelectAbove, {"↑"}, "keys.next_choice", "", select_above, Repeats, "↑ ↓"},
-    {Command::SelectBelow, {"↓"}, "keys.next_choice", "", select_below, Repeats, "↑ ↓"},
-    {Command::DropSelected, {"Del"}, "keys.drop", "", drop_selected, ChangesCluster},
-    {Command::PressHighlighted, {"Enter"}, "keys.press_highlighted", "", press_highlighted, WorksOnPages},
-    {Command::LessonBack, {"Backspace"}, "keys.lesson_back", "", lesson_back, WorksOnPages},
-    {Command::AskWhy, {"W"}, "keys.ask_why", "", ask_next_question},
-    {Command::GoToCause, {"Shift W"}, "keys.go_to_cause", "", go_to_cause},
-    {Command::ShowOfHands, {"Shift H"}, "keys.show_of_hands", "", show_of_hands},
-    {Command::Practice, {"E"}, "keys.practice", "menu.practice", show_practice, WorksOnPages},
-    {Command::SelectNode, {"1 … 9"}, "keys.select", "", select_node_or_answer, WorksOnPages},
-    {Command::ToggleSelected, {"Ctrl 1 … 9"}, "keys.select_also", "", toggle_selected},
-    {Command::KillOrRestart, {"K"}, "keys.kill", "", node_process_command<kill_or_restart>, ChangesCluster},
-    {Command::PauseOrResume, {"Z"}, "keys.pause", "", node_process_command<pause_or_resume>, ChangesCluster},
-    {Command::FireTimer, {"T"}, "keys.timer", "", node_process_command<to_each<sim::FireTimer>>, ChangesCluster},
-    {Command::TakeSnapshot, {"O"}, "keys.snapshot", "", take_snapshots, ChangesCluster},
-    {Command::JoinOrLeave, {"J"}, "keys.join", "", join_or_leave_cluster, ChangesCluster},
-    {Command::TransferLeadership, {"A"}, "keys.hand_over", "", transfer_leadership, ChangesCluster},
-    {Command::IsolateOrRejoin, {"I"}, "keys.isolate", "", link_command<isolate_or_rejoin>, ChangesCluster},
-    {Command::SeparateOrReunite, {"S"}, "keys.separate", "", link_command<separate_or_reunite>, ChangesCluster},
-    {Command::ZoomToNode, {"N"}, "keys.look_closer", "menu.look_at_all", toggle_zoom},
-    {Command::LogTable, {"V"}, "keys.log_table", "menu.log_table", toggle_log_table},
-    {Command::Variables, {"Shift V"}, "keys.variables", "menu.variables", always<ToggleVariables>},
-    {Command::OpenMessage, {"G"}, "keys.open_message", "menu.open_message", open_next_message},
-    {Command::OpenMenu, {"Menu", "Shift F10"}, "keys.menu", "", open_menu},
-    {Command::Request, {"C"}, "keys.request", "menu.ask", always<FocusRequestBox>, ChangesCluster},
-    {Command::Heal, {"H"}, "keys.heal", "faults.heal", heal, ChangesCluster},
-    {Command::AddServer, {"Shift J"}, "keys.add_server", "menu.add_server", add_server, ChangesCluster},
-    {Command::Timing, {"Ctrl T"}, "keys.timing", "menu.timing", open_or_close<Dialog::Timing>, ChangesCluster},
+    {Command::RunUntil, {Key::U}, "keys.run_until", "steps.run_until", open_or_close<Dialog::RunUntil>},
+    {Command::Start, {Key::Home}, "keys.start", "menu.to_start", go_to_start},
+    {Command::End, {Key::End}, "keys.end", "menu.to_end", go_to_end},
+    {Command::Slower, {Key::LeftBracket}, "keys.speed", "menu.slower", slower, Repeats, "[  ]"},
+    {Command::Faster, {Key::RightBracket}, "keys.speed", "menu.faster", faster, Repeats, "[  ]"},
+    {Command::Bookmark, {Key::B}, "keys.bookmark", "", bookmark},
+    {Command::ManualMode, {Key::M}, "keys.by_hand", "keys.group_manual", switch_manual_mode, ChangesCluster},
+    {Command::SelectAbove, {Key::Up}, "keys.next_choice", "", select_above, Repeats, "↑ ↓"},
+    {Command::SelectBelow, {Key::Down}, "keys.next_choice", "", select_below, Repeats, "↑ ↓"},
+    {Command::DropSelected, {Key::Delete}, "keys.drop", "", drop_selected, ChangesCluster},
+    {Command::PressHighlighted, {Key::Enter}, "keys.press_highlighted", "", press_highlighted, WorksOnPages},
+    {Command::LessonBack, {Key::Backspace}, "keys.lesson_back", "", lesson_back, WorksOnPages},
+    {Command::AskWhy, {Key::W}, "keys.ask_why", "", ask_next_question},
+    {Command::GoToCause, {shift(Key::W)}, "keys.go_to_cause", "", go_to_cause},
+    {Command::ShowOfHands, {shift(Key::H)}, "keys.show_of_hands", "", show_of_hands},
+    {Command::Practice, {Key::E}, "keys.practice", "menu.practice", show_practice, WorksOnPages},
+    {Command::SelectNode, {Key::Digit}, "keys.select", "", select_node_or_answer, WorksOnPages},
+    {Command::ToggleSelected, {ctrl(Key::Digit)}, "keys.select_also", "", toggle_selected},
+    {Command::KillOrRestart, {Key::K}, "keys.kill", "", node_process_command<kill_or_restart>, ChangesCluster},
+    {Command::PauseOrResume, {Key::Z}, "keys.pause", "", node_process_command<pause_or_resume>, ChangesCluster},
+    {Command::FireTimer, {Key::T}, "keys.timer", "", node_process_command<to_each<sim::FireTimer>>, ChangesCluster},
+    {Command::TakeSnapshot, {Key::O}, "keys.snapshot", "", take_snapshots, ChangesCluster},
+    {Command::JoinOrLeave, {Key::J}, "keys.join", "", join_or_leave_cluster, ChangesCluster},
+    {Command::TransferLeadership, {Key::A}, "keys.hand_over", "", transfer_leadership, ChangesCluster},
+    {Command::IsolateOrRejoin, {Key::I}, "keys.isolate", "", link_command<isolate_or_rejoin>, ChangesCluster},
+    {Command::SeparateOrReunite, {Key::S}, "keys.separate", "", link_command<separate_or_reunite>, ChangesCluster},
+    {Command::ZoomToNode, {Key::N}, "keys.look_closer", "menu.look_at_all", toggle_zoom},
+    {Command::LogTable, {Key::V}, "keys.log_table", "menu.log_table", toggle_log_table},
+    {Command::Variables, {shift(Key::V)}, "keys.variables", "menu.variables", always<ToggleVariables>},
+    {Command::OpenMessage, {Key::G}, "keys.open_message", "menu.open_message", open_next_message},
+    {Command::OpenMenu, {Key::Menu, shift(Key::F10)}, "keys.menu", "", open_menu},
+    {Command::Request, {Key::C}, "keys.request", "menu.ask", always<FocusRequestBox>, ChangesCluster},
+    {Command::Heal, {Key::H}, "keys.heal", "faults.heal", heal, ChangesCluster},
+    {Command::AddServer, {shift(Key::J)}, "keys.add_server", "menu.add_server", add_server, ChangesCluster},
+    {Command::Timing, {ctrl(Key::T)}, "keys.timing", "menu.timing", open_or_close<Dialog::Timing>, ChangesCluster},
     {Command::NewCluster,
-     {"Ctrl N"},
+     {ctrl(Key::N)},
      "keys.new_cluster",
      "menu.new_cluster",
      open_or_close<Dialog::NewCluster>,
      WorksOnPages},
-    {Command::BreakIt, {"X"}, "keys.break_it", "menu.break_it", open_or_close<Dialog::BreakIt>, WorksOnPages},
-    {Command::Undo, {"Ctrl Z"}, "keys.undo", "menu.undo", undo, WorksOnPages},
-    {Command::Redo, {"Ctrl Y", "Ctrl Shift Z"}, "keys.redo", "menu.redo", redo},
-    {Command::NextBranch, {"F"}, "keys.next_future", "", next_branch},
-    {Command::Compare, {"="}, "keys.compare", "", compare_branches},
-    {Command::Open, {"Ctrl O"}, "keys.open", "menu.open", open_or_close<Dialog::Open>, WorksOnPages},
-    {Command::Save, {"Ctrl S"}, "keys.save", "menu.save", always<Save>},
-    {Command::SaveAs, {"Ctrl Shift S"}, "keys.save_as", "menu.save_as", open_or_close<Dialog::Save>},
-    {Command::SaveLesson, {"Shift B"}, "keys.save_lesson", "menu.save_lesson", save_as_lesson, ChangesCluster},
-    {Command::CopyRun, {"Ctrl C"}, "keys.copy", "menu.copy_run", always<CopyRun>},
-    {Command::Paste, {"Ctrl V"}, "keys.paste", "menu.paste_run", always<Paste>, WorksOnPages},
-    {Command::Export, {"Ctrl E"}, "keys.export", "menu.export", open_or_close<Dialog::Export>, WorksOnPictures},
-    {Command::Palette, {"Ctrl K"}, "keys.palette", "menu.palette", open_or_close<Dialog::Palette>, WorksInHelp},
-    {Command::Back, {"Alt ←"}, "keys.back", "", always<GoBack>, WorksOnPages},
-    {Command::NextTab, {"Tab"}, "keys.next_tab", "", next_tab},
-    {Command::KeyboardFocus, {"F6"}, "keys.keyboard_focus", "", always<FocusNextPart>},
-    {Command::TogglePanels, {"F9"}, "keys.fold", "menu.fold", always<TogglePanels>, WorksOnPages},
-    {Command::FullScreen, {"F11"}, "keys.full_screen", "menu.full_screen", always<ToggleFullScreen>, WorksInHelp},
-    {Command::Present, {"P"}, "keys.present", "menu.present", always<TogglePresenting>, WorksInHelp, "P  ."},
-    {Command::Blank, {"."}, "keys.present", "menu.blank", blank_screen, kClickerTraits, "P  ."},
-    {Command::Theme, {"D"}, "keys.theme", "menu.theme", always<SwitchTheme>, WorksInHelp},
-    {Command::Language, {"L"}, "keys.language", "", always<SwitchLanguage>, WorksInHelp},
+    {Command::BreakIt, {Key::X}, "keys.break_it", "menu.break_it", open_or_close<Dialog::BreakIt>, WorksOnPages},
+    {Command::Undo, {ctrl(Key::Z)}, "keys.undo", "menu.undo", undo, WorksOnPages},
+    {Command::Redo, {ctrl(Key::Y), ctrl(shift(Key::Z))}, "keys.redo", "menu.redo", redo},
+    {Command::NextBranch, {Key::F}, "keys.next_future", "", next_branch},
+    {Command::Compare, {Key::Equals}, "keys.compare", "", compare_branches},
+    {Command::Open, {ctrl(Key::O)}, "keys.open", "menu.open", open_or_close<Dialog::Open>, WorksOnPages},
+    {Command::Save, {ctrl(Key::S)}, "keys.save", "menu.save", always<Save>},
+    {Command::SaveAs, {ctrl(shift(Key::S))}, "keys.save_as", "menu.save_as", open_or_close<Dialog::Save>},
+    {Command::SaveLesson, {shift(Key::B)}, "keys.save_lesson", "menu.save_lesson", save_as_lesson, ChangesCluster},
+    {Command::CopyRun, {ctrl(Key::C)}, "keys.copy", "menu.copy_run", always<CopyRun>},
+    {Command::Paste, {ctrl(Key::V)}, "keys.paste", "menu.paste_run", always<Paste>, WorksOnPages},
+    {Command::Export, {ctrl(Key::E)}, "keys.export", "menu.export", open_or_close<Dialog::Export>, WorksOnPictures},
+    {Command::Palette, {ctrl(Key::K)}, "keys.palette", "menu.palette", open_or_close<Dialog::Palette>, WorksInHelp},
+    {Command::Back, {alt(Key::Left)}, "keys.back", "", always<GoBack>, WorksOnPages},
+    {Command::NextTab, {Key::Tab}, "keys.next_tab", "", next_tab},
+    {Command::KeyboardFocus, {Key::F6}, "keys.keyboard_focus", "", always<FocusNextPart>},
+    {Command::TogglePanels, {Key::F9}, "keys.fold", "menu.fold", always<TogglePanels>, WorksOnPages},
+    {Command::FullScreen, {Key::F11}, "keys.full_screen", "menu.full_screen", always<ToggleFullScreen>, WorksInHelp},
+    {Command::Present, {Key::P}, "keys.present", "menu.present", always<TogglePresenting>, WorksInHelp, "P  ."},
+    {Command::Blank, {Key::Period}, "keys.present", "menu.blank", blank_screen, kClickerTraits, "P  ."},
+    {Command::Theme, {Key::D}, "keys.theme", "menu.theme", always<SwitchTheme>, WorksInHelp},
+    {Command::Language, {Key::L}, "keys.language", "", always<SwitchLanguage>, WorksInHelp},
     {Command::TextLarger,
-     {"Ctrl +"},
+     {ctrl(Key::Plus)},
      "keys.text_size",
      "menu.text_larger",
      always<TextLarger>,
      kTextSizeTraits,
      "Ctrl + − 0"},
     {Command::TextSmaller,
-     {"Ctrl −"},
+     {ctrl(Key::Minus)},
      "keys.text_size",
      "menu.text_smaller",
      always<TextSmaller>,
      kTextSizeTraits,
      "Ctrl + − 0"},
     {Command::TextNormal,
-     {"Ctrl 0"},
+     {ctrl(Key::Zero)},
      "keys.text_size",
      "menu.text_normal",
      always<TextNormal>,
      kTextSizeTraits,
      "Ctrl + − 0"},
-    {Command::Help, {"F1", "?"}, "keys.help", "menu.help", open_or_close<Dialog::Help>, WorksInHelp, "F1  ?"},
-    {Command::Quit, {"Ctrl Q"}, "keys.quit", "", always<Quit>, WorksInHelp},
+    {Command::Help,
+     {Key::F1, Key::QuestionMark},
+     "keys.help",
+     "menu.help",
+     open_or_close<Dialog::Help>,
+     WorksInHelp,
+     "F1  ?"},
+    {Command::Quit, {ctrl(Key::Q)}, "keys.quit", "", always<Quit>, WorksInHelp},
     // Not in the help.
-    {Command::Escape, {"Esc"}, "", "", escape, WorksInHelp | WorksInDialogs},
+    {Command::Escape, {Key::Escape}, "", "", escape, WorksInHelp | WorksInDialogs},
     {Command::SelectAll, {}, "", "menu.select_all", select_all},
     {Command::ShareView, {}, "", "menu.share", always<ShareView>, WorksOnPages},
     {Command::SaveWebPage, {}, "", "menu.web_page", always<SaveWebPage>},
@@ -487,16 +505,26 @@ const CommandInfo& info(Command command) {
     return kCommands[static_cast<std::size_t>(command)];
 }
 
-const CommandInfo* command_of_key(std::string_view key) {
-    const auto found = std::ranges::find_if(
-        kCommands, [&](const CommandInfo& entry) { return std::ranges::find(entry.keys, key) != entry.keys.end(); });
-    return found == kCommands.end() ? nullptr : &*found;
+const char* key_label(Command command) {
+    static const auto kLabels = [] {
+        std::array<std::string, kCommandCount> labels;
+        for (std::size_t i = 0; i < kCommandCount; ++i)
+            labels[i] = label_of(kCommands[i].keys.front());
+        return labels;
+    }();
+    return kLabels[static_cast<std::size_t>(command)].c_str();
 }
 
-const CommandInfo* command_of_key(std::string_view key, const CommandState& state) {
-    const CommandInfo* command = command_of_key(key);
-    const bool has_bookmarks = !state.is_on_page && !state.lesson_in_control() && !state.is_in_lecture;
-    if (command == &info(Command::Bookmark) && state.is_presenting && !has_bookmarks) return &info(Command::Blank);
+std::string_view CommandInfo::keys_in_help() const {
+    return help_keys.empty() ? key_label(command) : help_keys;
+}
+
+const CommandInfo* command_of_key(Shortcut shortcut, const CommandState& state) {
+    const auto* command =
+        std::ranges::find_if(kCommands, [&](const CommandInfo& entry) { return entry.has(shortcut); });
+    if (command == kCommands.end()) return nullptr;
+    const bool has_bookmarks = !state.is_on_page && state.policy().has_bookmarks && !state.is_in_lecture;
+    if (command->command == Command::Bookmark && state.is_presenting && !has_bookmarks) return &info(Command::Blank);
     return command;
 }
 

@@ -14,7 +14,8 @@
 
 #include "app/framework/action.h"
 #include "app/framework/feature.h"
-#include "app/play/lesson/lesson_player.h"
+#include "app/play/commands/shortcut.h"
+#include "app/play/lesson/run_policy.h"
 #include "app/play/panel_data/why_data.h"
 #include "app/play/session/view_state.h"
 #include "raft/history/message_journey.h"
@@ -127,8 +128,7 @@ struct CommandState {
     bool is_presenting = false;
     bool is_in_lecture = false; // the screen is an item of a lecture, or a run that was opened from one
 
-    // Returns whether the lesson, rather than the user, decides what comes next.
-    bool lesson_in_control() const { return lesson != nullptr && !lesson->taken_over(); }
+    RunPolicy policy() const { return policy_of(lesson); }
 };
 
 struct Outcome {
@@ -150,9 +150,9 @@ enum CommandTrait : unsigned {
 
 struct CommandInfo {
     Command command;
-    std::array<std::string_view, 2> keys; // "Ctrl S", "→"; "1 … 9" is each of these digits. Menus show the first key
-    std::string_view help;                // catalog key of the help text; commands with the same key share a row
-    std::string_view menu;                // catalog key of the menu label
+    std::array<Shortcut, 2> keys; // menus show the first one
+    std::string_view help;        // catalog key of the help text; commands with the same key share a row
+    std::string_view menu;        // catalog key of the menu label
     Outcome (*outcome)(const CommandState&);
     unsigned traits = 0;             // CommandTrait flags
     std::string_view help_keys = {}; // the keys listed in the help, if not just the first key
@@ -163,15 +163,17 @@ struct CommandInfo {
         if (std::ranges::count(state.page_commands, command) > 0) return true;
         return state.has_own_picture && (traits & WorksOnPictures) != 0;
     }
-    const char* menu_key() const { return keys.front().data(); } // a literal, so null-terminated
-    std::string_view keys_in_help() const { return help_keys.empty() ? keys.front() : help_keys; }
+    bool has(Shortcut shortcut) const { return !shortcut.empty() && std::ranges::count(keys, shortcut) > 0; }
+    std::string_view keys_in_help() const;
 };
 
 std::span<const CommandInfo> all_commands();
 const CommandInfo& info(Command command);
-const CommandInfo* command_of_key(std::string_view key);
-// In presentation size, this overload lets B blank the screen unless B sets a bookmark. Some clickers send that key.
-const CommandInfo* command_of_key(std::string_view key, const CommandState& state);
+// Returns the label of the command's first key, or an empty string.
+const char* key_label(Command command);
+// Returns nullptr for a key without a command. In presentation size, B blanks the screen unless it sets a bookmark,
+// because some clickers send that key.
+const CommandInfo* command_of_key(Shortcut shortcut, const CommandState& state);
 
 // A heading of the help and of docs/keys.md, with the first command of each row below it.
 struct KeyGroup {

@@ -4,9 +4,9 @@
 
 namespace app {
 
-Actions open_message(sim::MessageId message, const Session& session, bool lesson_in_control) {
+Actions open_message(sim::MessageId message, const Session& session, const RunPolicy& policy) {
     Actions actions{Select{render::MessageTarget{message}}, OpenMessage{message}};
-    if (session.playing() && !lesson_in_control) actions.emplace_back(PlayOrPause{});
+    if (session.playing() && policy.controls_time) actions.emplace_back(PlayOrPause{});
     return actions;
 }
 
@@ -19,7 +19,7 @@ Outcome open_next_message(const CommandState& state) {
     }
     if (messages.empty()) return unavailable("opened.nothing_to_open");
     const auto next = std::ranges::upper_bound(messages, state.view_state.open_message());
-    return {open_message(next == messages.end() ? messages.front() : *next, state.session, state.lesson_in_control())};
+    return {open_message(next == messages.end() ? messages.front() : *next, state.session, state.policy())};
 }
 
 sim::Time next_change_of_message(const CommandState& state) {

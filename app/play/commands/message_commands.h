@@ -6,7 +6,7 @@
 namespace app {
 
 // Opens the card and pauses, or the message would arrive before the user has read it.
-Actions open_message(sim::MessageId message, const Session& session, bool lesson_in_control);
+Actions open_message(sim::MessageId message, const Session& session, const RunPolicy& policy);
 
 // Opens the next of the messages in flight. If a node is selected, only its own messages count.
 Outcome open_next_message(const CommandState& state);

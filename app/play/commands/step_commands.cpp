@@ -128,12 +128,12 @@ Outcome step_to(StepKind kind, const CommandState& state, bool forward) {
 }
 
 Outcome go_to_start(const CommandState& state) {
-    if (state.lesson_in_control()) return {{GoToStep{0}}};
+    if (!state.policy().controls_time) return {{GoToStep{0}}};
     return state.session.now() > 0 ? Outcome{{GoToStart{}}} : unavailable("keys.why_start");
 }
 
 Outcome go_to_end(const CommandState& state) {
-    if (state.lesson_in_control()) return {{GoToStep{state.lesson->lesson().steps.size() - 1}}};
+    if (!state.policy().controls_time) return {{GoToStep{state.lesson->lesson().steps.size() - 1}}};
     Outcome outcome{{GoToEnd{}}}; // GoToEnd also pauses a run that is playing at its end
     if (state.session.end() == state.session.now()) outcome.why_not = unavailable("keys.why_end").why_not;
     return outcome;

@@ -51,7 +51,7 @@ std::optional<LessonAction> Document::as_lesson_action(const ViewAction& action)
         if (const auto choice = choice_at(*lesson_->content().question, *select->target)) return ChooseAnswer{*choice};
     }
     // The user focused the request box during the lesson, so start the user's own branch.
-    if (lesson_in_control() && std::holds_alternative<FocusRequestBox>(action)) return TakeOver{};
+    if (!policy().controls_cluster && std::holds_alternative<FocusRequestBox>(action)) return TakeOver{};
     return std::nullopt;
 }
 
@@ -60,11 +60,11 @@ void Document::tick_lesson(double seconds, const LessonOptions& options) {
 }
 
 void Document::leave_lesson() {
-    const bool was_in_control = lesson_in_control();
+    const bool has_speed_of_lesson = !policy().controls_time;
     lesson_->take_over(session_);
     last_lesson_title_ = lesson_->lesson().lesson.title;
     lesson_.reset();
-    if (was_in_control) session_.apply(SetSpeed{speed_before_lesson_});
+    if (has_speed_of_lesson) session_.apply(SetSpeed{speed_before_lesson_});
     origin_ = {};
 }
 

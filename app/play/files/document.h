@@ -9,6 +9,7 @@
 #include "app/framework/user_files.h"
 #include "app/play/lesson/lesson_actions.h"
 #include "app/play/lesson/lesson_player.h"
+#include "app/play/lesson/run_policy.h"
 #include "app/play/session/session.h"
 #include "app/play/session/view_actions.h"
 
@@ -48,8 +49,7 @@ class Document {
     // The title of the last lesson, if its world is still shown after the user left it; else empty.
     const lesson::Texts& last_lesson_title() const { return last_lesson_title_; }
 
-    // Returns whether a lesson controls what is shown. False while the user explores their own branch.
-    bool lesson_in_control() const { return lesson_ && !lesson_->taken_over(); }
+    RunPolicy policy() const { return policy_of(lesson()); }
 
     std::optional<Notice> apply(const SessionAction& action);
     void apply(const LessonAction& action, const LessonOptions& options); // only with a lesson

@@ -56,7 +56,7 @@ std::string_view button_key(const NoticeContext& context) {
 // the card taller than the bar that it covers, so only the menu offers the comparison there.
 std::optional<history::BranchId> branch_to_compare(const Style& style, const NoticeContext& context) {
     const bool offers_comparison = context.run != nullptr && button_key(context) == "app.bring_back" &&
-                                   !context.run->lesson_in_control() && !notice_covers_bar(style);
+                                   context.run->policy.has_branches && !notice_covers_bar(style);
     return offers_comparison ? default_comparison_branch(context.run->session) : std::nullopt;
 }
 
@@ -166,7 +166,7 @@ bool notice_covers_bar(const Style& style) {
 }
 
 float reserved_notice_height(const Style& style, const RunContext& context) {
-    if (context.lesson_in_control() || context.data.comparison != nullptr || style.touch_size > 0) return 0;
+    if (!context.policy.has_captions || context.data.comparison != nullptr || style.touch_size > 0) return 0;
     const TextStyle text_style(style, kSmall);
     return std::round(ImGui::GetFrameHeight() + style.em * (2 * kNoticePaddingY + kNoticeMargin - kSpaceAboveNodes));
 }

@@ -58,7 +58,7 @@ float min_stage_height(int nodes) {
 
 // Adds the Why tab if the user has asked a question in a step that does not show it. Returns whether it did.
 bool add_requested_why_tab(LessonFocus& focus, const RunContext& context) {
-    const bool shows_two_runs = context.lesson_in_control() && context.lesson->run_beside() != nullptr;
+    const bool shows_two_runs = context.policy.run_beside != nullptr;
     if (!context.view_state.is_why_revealed() || (focus.tabs.contains(Tab::Why) && !shows_two_runs)) return false;
     focus.tabs.insert(Tab::Why);
     // The answer covers the tab that the step points at.
@@ -87,7 +87,6 @@ ResponsiveLayout responsive_layout(LessonFocus focus, const Style& style, const 
     result.tabs = result.focus.tabs;
     LessonFocus& visible = result.focus;
     const float em = style.em;
-    const bool lesson_in_control = context.lesson_in_control();
     const bool timeline_highlighted = visible.points_at(Panel::Timeline);
 
     const int nodes = context.world.node_count();
@@ -108,7 +107,7 @@ ResponsiveLayout responsive_layout(LessonFocus focus, const Style& style, const 
     // On a phone the lesson's text refers to the stage, which is larger without the timeline.
     const bool phone = style.touch_size > 0 && side_panel_width(style, window.x) >= window.x;
     if (visible.timeline && !timeline_highlighted) {
-        const bool lesson_needs_stage = (style.presenting || phone) && lesson_in_control;
+        const bool lesson_needs_stage = (style.presenting || phone) && !context.policy.arranges_panels;
         visible.timeline = height_left >= timeline_height && !collapsed && !lesson_needs_stage;
     }
     if (visible.timeline) height_left -= timeline_height;

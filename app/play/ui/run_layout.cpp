@@ -63,7 +63,7 @@ class RunLayout {
 
   private:
     // Lesson files call the playback controls "top_bar".
-    bool has_time_bar() const { return !context_.lesson_in_control() || focus_.points_at(Panel::TopBar); }
+    bool has_time_bar() const { return context_.policy.controls_time || focus_.points_at(Panel::TopBar); }
     bool has_log_table() const { return focus_.layers.log_table && focus_.layers.log_space; }
 
     // Returns the height of the top bar, the lesson card and the time bar. It is valid only before lay_out_below(),
@@ -146,7 +146,7 @@ void RunLayout::lay_out_above() {
 // `available_height` is the window's height without the bars and the lesson card.
 std::optional<TimelinePlan> RunLayout::timeline_plan(float available_height) const {
     const int nodes = context_.world.node_count();
-    const bool is_users_comparison = comparison_ && !context_.lesson_in_control();
+    const bool is_users_comparison = comparison_ && context_.policy.has_branches;
     if (!focus_.timeline && !is_users_comparison) return std::nullopt;
     constexpr float kPhoneSize = 42; // em; on a phone, two stages need all the space
     if (comparison_ && (context_.window.settings.panels_hidden || size_.x < kPhoneSize * style_.em))
@@ -155,8 +155,7 @@ std::optional<TimelinePlan> RunLayout::timeline_plan(float available_height) con
                                     : plan_timeline(style_, nodes, size_.y);
     if (plan.height <= 0) return std::nullopt;
     // While presenting, the lanes have their minimum height, so reserve space for branches that may be created.
-    if (style_.presenting && !comparison_ && !context_.lesson_in_control())
-        plan.height += branch_buttons_height(style_);
+    if (style_.presenting && !comparison_ && context_.policy.has_branches) plan.height += branch_buttons_height(style_);
     plan.height += filter_height(style_, context_.view_state);
     return plan;
 }
@@ -166,7 +165,7 @@ void RunLayout::lay_out_below() {
     const float available_height = size_.y - height_of(above_) - used_height();
     std::optional<TimelinePlan> timeline_plan = this->timeline_plan(available_height);
     std::vector<Strip> strips;
-    if (timeline_plan && !comparison_ && !context_.lesson_in_control()) {
+    if (timeline_plan && !comparison_ && context_.policy.has_branches) {
         // The list of branches takes its space from the timeline, so that a new branch does not move the stage.
         const int nodes = context_.world.node_count();
         const float spare =
@@ -192,7 +191,7 @@ void RunLayout::lay_out_below() {
     }
     if (has_time_bar()) {
         const bool offers_timeline =
-            !comparison_ && !context_.lesson_in_control() && (timeline_closed_ || timeline_plan);
+            !comparison_ && context_.policy.arranges_panels && (timeline_closed_ || timeline_plan);
         below_.push_back(make_strip(
             "###time_bar", plan_time_bar(style_, offers_timeline, timeline_plan.has_value()), style_.theme.surface,
             Edge::Top, [this](const auto& plan) { time_bar(style_, context_, plan, memory_.overview, actions_); }));
@@ -207,7 +206,7 @@ void RunLayout::lay_out_card() {
     constexpr float kMaxHeight = 27; // em
     constexpr float kMinAspectRatio = 1.7F;
     constexpr float kWidthFraction = 0.42F; // of the window's width
-    const bool beside = context_.lesson_in_control() && !context_.view_state.panel_revealed &&
+    const bool beside = !context_.policy.arranges_panels && !context_.view_state.panel_revealed &&
                         size_.y < kMaxHeight * style_.em && size_.x > kMinAspectRatio * size_.y;
     CardSpace space{size_.x, size_.y};
     if (beside) space = {std::round(kWidthFraction * size_.x), size_.y - used_height(), true};
@@ -236,7 +235,7 @@ void RunLayout::lay_out_side_panel() {
     const float width = card_beside_stage_ ? std::max(std::round(remaining_width / 2), kMinWidthBesideCard * style_.em)
                                            : side_panel_width(style_, size_.x, has_log_table());
     side_ = plan_side_panel(style_, focus_.tabs, context_, width,
-                            context_.lesson_in_control() && !context_.view_state.panel_revealed);
+                            !context_.policy.arranges_panels && !context_.view_state.panel_revealed);
 }
 
 // The table and the card share the right column, and the side panel gets what they leave. In a window that is too small
@@ -282,14 +281,14 @@ void RunLayout::lay_out() {
         focus_.camera = advance_camera(memory_.camera, focus_.camera.to, context_.window.seconds);
     memory_.camera = focus_.camera;
     // A lesson makes the moves itself.
-    if (!context_.lesson_in_control())
+    if (context_.policy.controls_cluster)
         manual_mode_ = manual_mode_of(context_.session, world_of_choices(context_.session), context_.view_state);
     if (context_.lesson != nullptr) {
         lay_out_card();
     }
     ResponsiveLayout layout = responsive_layout(focus_, style_, context_, size_, used_height());
     // In a lesson, the lesson decides whether the timeline is visible.
-    timeline_closed_ = layout.focus.timeline && !context_.lesson_in_control() && !context_.window.settings.timeline;
+    timeline_closed_ = layout.focus.timeline && context_.policy.arranges_panels && !context_.window.settings.timeline;
     if (timeline_closed_) {
         focus_.timeline = false;
         layout = responsive_layout(focus_, style_, context_, size_, used_height());
@@ -456,7 +455,7 @@ void RunLayout::draw_stage(const render::Rect& rect, ImVec2 log_panel_size, floa
 float RunLayout::draw_unusual_settings(float width) {
     const float reserved_height = reserved_notice_height(style_, context_);
     // A lesson describes the settings of its cluster itself.
-    if (context_.lesson_in_control()) return reserved_height;
+    if (!context_.policy.has_captions) return reserved_height;
     auto labels = unusual_settings(context_.world, style_.catalog);
     if (manual_mode_) std::erase(labels, style_.text("conditions.by_hand")); // the manual mode bar shows this
     const bool is_covered_by_notice =

@@ -19,7 +19,7 @@ void branch_submenus(const Style& style, const RunContext& context, Actions& act
         branches.push_back({other.name + "###future" + std::to_string(other.branch), ShowBranch{other.branch}});
     submenu_of_rows(style, style.imgui_label("menu.futures", "other_futures"), branches, actions);
 
-    if (context.lesson_in_control()) return;
+    if (!context.policy.has_branches) return;
     std::vector<MenuRow> comparisons;
     for (const NamedBranch& other : other_branches(context.session, false, style.catalog)) {
         // Selecting it again ends the comparison.
@@ -52,7 +52,7 @@ void lesson_items(const Style& style, const RunContext& context, Actions& action
     if (chapters.size() > 1) submenu_of_rows(style, style.imgui_label("menu.chapters", "chapters"), chapters, actions);
     submenu_of_rows(style, style.imgui_label("menu.lesson_options", "lesson_options"),
                     lesson_option_rows(style, context.window.settings), actions);
-    if (!context.lesson_in_control()) return;
+    if (context.policy.controls_time) return;
     if (const Submenu menu(style, style.imgui_label("menu.playback", "playback")); menu)
         playback_items(style, context, actions);
     if (context.lesson->user_branch())
@@ -92,7 +92,7 @@ void run_menu_items(const Style& style, const RunContext& context, std::span<con
         faults_menu_items(style, context, actions);
     branch_submenus(style, context, actions);
     // The side panel has no tab bar while it is collapsed, or while a lesson is in control.
-    if (context.view_state.panel_collapsed || context.lesson_in_control()) {
+    if (context.view_state.panel_collapsed || !context.policy.arranges_panels) {
         submenu_of_rows(style, style.imgui_label("menu.panels", "panels"), tab_rows(style, context.view_state.tabs),
                         actions);
     }

@@ -91,7 +91,7 @@ std::optional<FileProblem> RunScreen::leave() {
     kept_view_ = static_cast<const RunView&>(view_state_);
     kept_range_ = {view_state_.visible_from, view_state_.visible_to};
     memory_.gesture = {};
-    return document_.lesson_in_control() ? std::nullopt : play_state(workspace()).autosave.close(document_.session());
+    return document_.policy().is_users_run ? play_state(workspace()).autosave.close(document_.session()) : std::nullopt;
 }
 
 bool RunScreen::is_finished() const {
@@ -131,7 +131,7 @@ std::optional<ShareLink> RunScreen::link_to_step() const {
 }
 
 ShareLink RunScreen::link() const {
-    if (const auto step = link_to_step(); step && document_.lesson_in_control()) return *step;
+    if (const auto step = link_to_step(); step && !document_.policy().is_users_run) return *step;
     ShareLink link{.at = document_.session().now(), .language = settings().language, .tab = view_state_.tab};
     // An unchanged bundled scenario needs only its name.
     if (is_unchanged()) link.scenario = document_.origin().name;
@@ -168,7 +168,7 @@ std::string_view RunScreen::scenario_hint() const {
 }
 
 std::string RunScreen::spoken_text() const {
-    if (document_.lesson_in_control())
+    if (!document_.policy().has_captions)
         return spoken_lesson(*lesson(), document_.session().world(), catalog(), lesson_languages());
     if (data_.events == nullptr) return {}; // before the first frame
     const Session& session = document_.session();
@@ -197,9 +197,8 @@ std::string RunScreen::spoken_focus() const {
     return target ? app::spoken_text(*target, document_.session().world(), catalog()) : std::string();
 }
 
-// A lesson has its own text and its own speed.
 bool RunScreen::follows_stops() const {
-    return document_.session().playing() && !document_.lesson_in_control();
+    return document_.session().playing() && document_.policy().has_captions;
 }
 
 history::StopInterval RunScreen::stop_interval() const {
@@ -261,21 +260,21 @@ void RunScreen::dismiss_outdated_refusal() {
 
 void RunScreen::update_panel_data(const render::Catalog& texts) {
     Session& session = document_.session();
-    if (document_.lesson_in_control()) view_state_.compared_branch.reset(); // a lesson shows a single branch
+    if (!document_.policy().has_branches) view_state_.compared_branch.reset();
     session.set_compared_branch(view_state_.compared_branch);
     if (view_state_.compared_branch) session.advance_other_branch(*view_state_.compared_branch);
     // Reset the timeline's hover state if it belongs to another run.
     if (memory_.timeline.run != session.run().identity(0)) memory_.timeline = {.run = session.run().identity(0)};
-    const Caption* caption = document_.lesson_in_control() ? nullptr : &update_caption(texts);
+    const Caption* caption = document_.policy().has_captions ? &update_caption(texts) : nullptr;
     data_ =
         panel_data(memory_.panel_data, session, view_state_,
                    {memory_.side.events.load_range(), memory_.timeline.hovered, caption}, texts, settings().language);
-    if (document_.lesson_in_control() && lesson()->run_beside() != nullptr && !view_state_.is_why_revealed()) {
+    if (document_.policy().run_beside != nullptr && !view_state_.is_why_revealed()) {
         data_.comparison = &compare_in_lesson(memory_.panel_data.comparison, session, *lesson(), settings().language);
     }
     if (view_state_.shows_variables) {
         const sim::Time start =
-            document_.lesson_in_control() ? lesson()->compiled_step().start : session.start_of_last_step();
+            document_.policy().controls_time ? session.start_of_last_step() : lesson()->compiled_step().start;
         data_.variables_before_step = memory_.panel_data.variables.at(session, std::min(start, session.now()));
     }
     update_message_card(texts);
@@ -329,6 +328,7 @@ RunContext RunScreen::context(const WindowContext& window) const {
             .speed = clamp_speed(speed()), // between two close stops, the true number would not fit its button
             .usual_speed = kDefaultSpeed * document_.speed_factor(),
             .is_finished = is_finished() && lecture() == nullptr,
+            .policy = document_.policy(),
             .lesson = lesson(),
             .card_languages = lesson_languages(),
             .seconds_to_answer = lesson() == nullptr ? std::numeric_limits<double>::infinity()
@@ -355,7 +355,7 @@ ScreenLayout RunScreen::draw(const Style& style, const WindowContext& window, Ac
 // Sends the requests that have waited for a leader. Those that still lack one keep waiting.
 void RunScreen::send_held_requests() {
     std::vector<RequestForm>& held = view_state_.held_requests;
-    if (document_.lesson_in_control()) held.clear();
+    if (!document_.policy().controls_cluster) held.clear();
     if (frozen() || !document_.session().settled()) return;
     for (const RequestForm& form : std::exchange(held, {})) {
         const sim::World& world = document_.session().world();
@@ -496,12 +496,11 @@ void RunScreen::handle(const SessionAction& action) {
     if (std::holds_alternative<AddServer>(action)) play_state(workspace()).autosave.follow(run, session.run());
     sync_view();
     // In presentation mode the branch tree may be hidden, so announce the current branch.
-    if (std::holds_alternative<ShowBranch>(action) && settings().presenting && !document_.lesson_in_control()) {
+    if (std::holds_alternative<ShowBranch>(action) && settings().presenting && document_.policy().has_branches) {
         const std::string name = branch_name(session.run(), session.position().branch, catalog());
         show_notice(overlays_, {.key = "futures.shown", .values = {{"name", name}}});
     }
-    // The runs of a lesson are not saved: the lesson can show them again at any time.
-    if (document_.lesson_in_control() || session.version() == version) return;
+    if (!document_.policy().is_users_run || session.version() == version) return;
     if (is_annotation(action)) return play_state(workspace()).autosave.save_soon();
     if (const auto error = play_state(workspace()).autosave.save(session))
         show_error(overlays_, "error.recording", error->message);

@@ -31,7 +31,7 @@ PlanItem item_to_add(const CourseItem& item, const Workspace& workspace) {
 // was rewound.
 PlanItem item_to_add(RunScreen& run, const Workspace& workspace) {
     const Document& document = run.document();
-    if (run.item() != nullptr && (document.lesson_in_control() || run.is_unchanged()))
+    if (run.item() != nullptr && (!document.policy().is_users_run || run.is_unchanged()))
         return item_to_add(*run.item(), workspace);
     const Session& session = document.session();
     const bool is_from_file = !document.saved_file().empty() || !sim::Capabilities(session.world()).can_simulate();

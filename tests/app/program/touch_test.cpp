@@ -163,7 +163,7 @@ TEST(TouchMenus, show_no_shortcuts) {
         const auto count_shortcuts = [&] {
             const std::string text = menu_text(ui);
             for (const app::CommandInfo& command : app::all_commands()) {
-                const std::string key(command.keys.front());
+                const std::string key = app::key_label(command.command);
                 if (!key.empty() && text.find("( " + key + " )") != std::string::npos) ++shortcut_count;
             }
             if (text.find("Shift") != std::string::npos) ++shortcut_count;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "app/framework/ui/window_context.h"
+#include "app/play/lesson/run_policy.h"
 #include "app/play/session/session.h"
 #include "app/play/session/view_state.h"
 #include "app/system/media_writer.h"
@@ -22,7 +23,7 @@ struct DialogContext {
     const Session& session;
     const ViewState& view_state;
     const LessonDraft& lesson_draft;
-    bool lesson_in_control = false; // see RunContext
+    RunPolicy policy;
 
     std::string suggested_path; // the initial path of a file dialog
     std::string saved_file;     // saving may overwrite this file without confirmation

@@ -69,7 +69,7 @@ void FilmDialog::init(const DialogContext& context) {
              .to = render::seconds(to, 3),
              .speed = context.session.speed(),
              .path = path.string(),
-             .has_captions = !context.lesson_in_control};
+             .has_captions = context.policy.has_captions};
 }
 
 void FilmDialog::draw_fields(const Style& style) {
@@ -138,7 +138,7 @@ void FilmDialog::show(const Style& style, const DialogContext& context, Actions&
             actions.emplace_back(ToggleSlowMotion{});
         }
         // The film of a lesson has the text of its card.
-        if (!context.lesson_in_control)
+        if (context.policy.has_captions)
             checkbox(style, style.imgui_label("film.captions", "film_captions").c_str(), &form_.has_captions);
     }
     const auto parsed = read_film_form(form_);
@@ -148,7 +148,7 @@ void FilmDialog::show(const Style& style, const DialogContext& context, Actions&
         problem.values = {{"endings", listed_endings(form_.kinds, style.catalog)}};
         text_wrapped(text_of(problem, style.catalog), style.theme.trouble_text);
     } else {
-        const bool uses_slow_motion = wants_slow_motion && has_slow_motion(film->speed) && !context.lesson_in_control;
+        const bool uses_slow_motion = wants_slow_motion && has_slow_motion(film->speed) && context.policy.has_captions;
         draw_film_duration(style, *film, uses_slow_motion);
     }
     const bool overwrites = film != nullptr && would_overwrite(*film);

@@ -23,7 +23,7 @@ void command_item(const Style& style, CommandState state, Command command, Actio
     Outcome outcome = outcome_of(command, state);
     const bool available = !outcome.why_not;
     const bool clicked =
-        ImGui::MenuItem(label.c_str(), visible_shortcut(style, command_info.menu_key()), item.checked, available);
+        ImGui::MenuItem(label.c_str(), visible_shortcut(style, key_label(command)), item.checked, available);
     explain_disabled(style, outcome.why_not, actions);
     if (clicked) append(actions, std::move(outcome));
 }

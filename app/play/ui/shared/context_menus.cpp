@@ -54,8 +54,7 @@ void bookmark_items(const Style& style, const RunContext& context, sim::Time at,
             ImGui::CloseCurrentPopup();
         }
     }
-    const char* key =
-        at == context.session.now() ? visible_shortcut(style, info(Command::Bookmark).menu_key()) : nullptr;
+    const char* key = at == context.session.now() ? visible_shortcut(style, key_label(Command::Bookmark)) : nullptr;
     if (existing != bookmarks.end() &&
         ImGui::MenuItem(style.imgui_label("menu.remove_bookmark", "remove_bookmark").c_str(), key)) {
         actions.emplace_back(SetBookmark{at, {}});
@@ -118,7 +117,7 @@ void time_context_menu(const Style& style, const RunContext& context, sim::Time 
     }
     menu_separator();
     message_filter_items(style, context, node, actions);
-    if (!context.lesson_in_control()) bookmark_items(style, context, at, actions);
+    if (context.policy.has_bookmarks) bookmark_items(style, context, at, actions);
 }
 
 bool menu_key_pressed() {

@@ -8,6 +8,7 @@
 #include "app/play/files/autosave.h"
 #include "app/play/lesson/lesson_player.h"
 #include "app/play/lesson/lesson_text.h"
+#include "app/play/lesson/run_policy.h"
 #include "app/play/panel_data/panel_data.h"
 #include "app/play/session/session.h"
 #include "app/play/session/view_state.h"
@@ -25,13 +26,11 @@ struct RunContext {
     double speed = 0; // the current playback speed; the session holds the speed that the user selected
     double usual_speed = kDefaultSpeed; // higher for a run with long timeouts
     bool is_finished = false;           // the user is at the end of the lesson or scenario, outside a lecture
+    RunPolicy policy = {};
 
     const LessonPlayer* lesson = nullptr; // null unless a lesson is open
     CardLanguages card_languages;         // of the lesson
     double seconds_to_answer = 0;         // until an unanswered question is skipped; infinity if it never is
-
-    // Returns whether a lesson controls what is shown. False while the user explores a branch of their own.
-    bool lesson_in_control() const { return lesson != nullptr && !lesson->taken_over(); }
 };
 
 } // namespace app

@@ -7,43 +7,72 @@
 namespace app {
 namespace {
 
-std::string_view key_name(ImGuiKey key) {
-    if (key >= ImGuiKey_Keypad0 && key <= ImGuiKey_Keypad9) {
-        constexpr std::string_view kKeypadPrefix = "Keypad";
-        return std::string_view(ImGui::GetKeyName(key)).substr(kKeypadPrefix.size());
-    }
+struct KeyPress {
+    Shortcut shortcut;
+    std::size_t digit = 0; // for Key::Digit
+};
+
+KeyPress digit_press(int digit) {
+    return {digit == 0 ? Key::Zero : Key::Digit, static_cast<std::size_t>(digit)};
+}
+
+// Returns an empty shortcut for a key that no command uses.
+KeyPress press_without_modifiers(ImGuiKey key) {
+    if (key >= ImGuiKey_A && key <= ImGuiKey_Z) return {static_cast<Key>(static_cast<int>(Key::A) + key - ImGuiKey_A)};
+    if (key >= ImGuiKey_0 && key <= ImGuiKey_9) return digit_press(key - ImGuiKey_0);
+    if (key >= ImGuiKey_Keypad0 && key <= ImGuiKey_Keypad9) return digit_press(key - ImGuiKey_Keypad0);
     switch (key) {
-        case ImGuiKey_LeftArrow: return "←";
-        case ImGuiKey_RightArrow: return "→";
-        case ImGuiKey_UpArrow: return "↑";
-        case ImGuiKey_DownArrow: return "↓";
-        case ImGuiKey_PageUp: return "PgUp";
-        case ImGuiKey_PageDown: return "PgDn";
-        case ImGuiKey_Delete: return "Del";
-        case ImGuiKey_Escape: return "Esc";
-        case ImGuiKey_KeypadEnter: return "Enter";
-        case ImGuiKey_Equal:
-        case ImGuiKey_KeypadAdd: return "+";
+        case ImGuiKey_Equal: // on many keyboards, + is Shift and =
+        case ImGuiKey_KeypadAdd: return {Key::Plus};
         case ImGuiKey_Minus:
-        case ImGuiKey_KeypadSubtract: return "−";
-        default: return ImGui::GetKeyName(key);
+        case ImGuiKey_KeypadSubtract: return {Key::Minus};
+        case ImGuiKey_Enter:
+        case ImGuiKey_KeypadEnter: return {Key::Enter};
+        case ImGuiKey_Space: return {Key::Space};
+        case ImGuiKey_Escape: return {Key::Escape};
+        case ImGuiKey_Tab: return {Key::Tab};
+        case ImGuiKey_Backspace: return {Key::Backspace};
+        case ImGuiKey_Delete: return {Key::Delete};
+        case ImGuiKey_Menu: return {Key::Menu};
+        case ImGuiKey_LeftArrow: return {Key::Left};
+        case ImGuiKey_RightArrow: return {Key::Right};
+        case ImGuiKey_UpArrow: return {Key::Up};
+        case ImGuiKey_DownArrow: return {Key::Down};
+        case ImGuiKey_Home: return {Key::Home};
+        case ImGuiKey_End: return {Key::End};
+        case ImGuiKey_PageUp: return {Key::PageUp};
+        case ImGuiKey_PageDown: return {Key::PageDown};
+        case ImGuiKey_F1: return {Key::F1};
+        case ImGuiKey_F6: return {Key::F6};
+        case ImGuiKey_F9: return {Key::F9};
+        case ImGuiKey_F10: return {Key::F10};
+        case ImGuiKey_F11: return {Key::F11};
+        default: return {};
     }
 }
 
-// Returns the name as in the command table, for example "Ctrl Shift S".
-std::string chord_name(ImGuiKey key) {
-    ImGuiKeyChord modifiers = ImGui::GetIO().KeyMods;
-    if (key == ImGuiKey_Equal) modifiers &= ~ImGuiMod_Shift; // on many keyboards, + is Shift and =
-    std::string name;
-    if ((modifiers & ImGuiMod_Ctrl) != 0) name += "Ctrl ";
-    if ((modifiers & ImGuiMod_Shift) != 0) name += "Shift ";
-    if ((modifiers & ImGuiMod_Alt) != 0) name += "Alt ";
-    if ((modifiers & ImGuiMod_Super) != 0) name += "Super ";
-    return name.append(key_name(key));
+// Returns the key together with the modifiers that are held down.
+KeyPress press_of_key(ImGuiKey key) {
+    const ImGuiKeyChord modifiers = ImGui::GetIO().KeyMods;
+    if ((modifiers & ImGuiMod_Super) != 0) return {};
+    KeyPress press = press_without_modifiers(key);
+    press.shortcut.has_ctrl = (modifiers & ImGuiMod_Ctrl) != 0;
+    press.shortcut.has_shift = (modifiers & ImGuiMod_Shift) != 0 && key != ImGuiKey_Equal;
+    press.shortcut.has_alt = (modifiers & ImGuiMod_Alt) != 0;
+    return press;
 }
 
-bool is_digit(std::string_view key) {
-    return key.size() == 1 && key.front() >= '0' && key.front() <= '9';
+// Digits and punctuation are read as characters, because their keys differ between keyboard layouts.
+KeyPress press_of_character(ImWchar typed) {
+    if (typed >= '0' && typed <= '9') return digit_press(static_cast<int>(typed - '0'));
+    switch (typed) {
+        case '=': return {Key::Equals};
+        case '[': return {Key::LeftBracket};
+        case ']': return {Key::RightBracket};
+        case '.': return {Key::Period};
+        case '?': return {Key::QuestionMark};
+        default: return {};
+    }
 }
 
 // Returns whether Dear ImGui uses the key to move the focus or to activate the focused control.
@@ -90,24 +119,17 @@ bool works_in(Dialog dialog, const CommandInfo& command) {
     }
 }
 
-// Adds the actions of the command that is bound to `key`, which is a name such as "Ctrl S".
-void handle_key(std::string key, bool repeated, CommandState state, Actions& actions) {
-    const std::string pressed_key = key;
-    // The command table has one entry for the digits 1 to 9.
-    const std::size_t last_space = key.rfind(' ');
-    const std::size_t modifiers_length = last_space == std::string::npos ? 0 : last_space + 1;
-    const std::string_view without_modifiers = std::string_view(key).substr(modifiers_length);
-    if (is_digit(without_modifiers) && without_modifiers != "0") {
-        state.digit = static_cast<std::size_t>(without_modifiers.front() - '0');
-        key.replace(key.size() - 1, 1, "1 … 9");
-    }
-    const CommandInfo* command = command_of_key(key, state);
+// Adds the actions of the command that is bound to the key.
+void handle_key(const KeyPress& press, bool repeated, CommandState state, Actions& actions) {
+    state.digit = press.digit;
+    const CommandInfo* command = command_of_key(press.shortcut, state);
     if (command == nullptr || (repeated && (command->traits & Repeats) == 0)) return;
     if (!works_in(state.overlays.dialog, *command)) return;
     if (!command->works_on_screen(state)) return;
     if (!command->help.empty()) {
-        actions.emplace_back(
-            PressedKey{state.digit > 0 ? pressed_key : std::string(command->keys_in_help()), command->help});
+        std::string label =
+            press.digit > 0 ? label_of(press.shortcut, press.digit) : std::string(command->keys_in_help());
+        actions.emplace_back(PressedKey{std::move(label), command->help});
     }
     state.is_repeat = repeated;
     Outcome outcome = outcome_of(command->command, state);
@@ -130,26 +152,21 @@ void for_each_pressed_key(Visitor visit) {
 Actions actions_of_keys(const CommandState& state) {
     Actions actions;
     for_each_pressed_key([&](ImGuiKey key) {
-        const std::string name = chord_name(key);
-        if (is_captured(key, state) || is_digit(name)) return; // digits are read as characters
+        const KeyPress press = press_of_key(key);
+        if (is_captured(key, state) || press.shortcut == Key::Digit) return; // a digit alone is read as a character
         const bool is_repeat = !ImGui::IsKeyPressed(key, false);
-        handle_key(name, is_repeat, state, actions);
+        handle_key(press, is_repeat, state, actions);
     });
     if (is_typing_text(state.overlays) || state.overlays.menu_open) return actions;
-    // Digits and punctuation are read as characters, because their keys differ between keyboard layouts.
-    for (const ImWchar typed : ImGui::GetIO().InputQueueCharacters) {
-        const bool is_letter = (typed >= 'a' && typed <= 'z') || (typed >= 'A' && typed <= 'Z');
-        const bool is_visible_ascii = typed > ' ' && typed <= '~';
-        if (is_visible_ascii && !is_letter) handle_key({static_cast<char>(typed)}, false, state, actions);
-    }
+    for (const ImWchar typed : ImGui::GetIO().InputQueueCharacters)
+        handle_key(press_of_character(typed), false, state, actions);
     return actions;
 }
 
 bool is_pressed(Command command) {
     bool found = false;
     for_each_pressed_key([&](ImGuiKey key) {
-        const auto& keys = info(command).keys;
-        found |= ImGui::IsKeyPressed(key, false) && std::ranges::find(keys, chord_name(key)) != keys.end();
+        found |= ImGui::IsKeyPressed(key, false) && info(command).has(press_of_key(key).shortcut);
     });
     return found;
 }

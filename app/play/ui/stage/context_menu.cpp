@@ -48,7 +48,7 @@ void why_items(const Style& style, const RunContext& context, const render::Targ
     constexpr std::size_t kMaxQuestions = 3; // the answer offers the others
     for (std::size_t i = 0; i < std::min(claims.size(), kMaxQuestions); ++i) {
         const std::string label = question_text(claims[i], world, style.catalog) + "###why_" + std::to_string(i + 1);
-        const char* keys = i == 0 ? visible_shortcut(style, info(Command::AskWhy).menu_key()) : nullptr;
+        const char* keys = i == 0 ? visible_shortcut(style, key_label(Command::AskWhy)) : nullptr;
         if (!ImGui::MenuItem(label.c_str(), keys)) continue;
         actions.emplace_back(Select{target});
         actions.emplace_back(AskWhyNot{claims[i]});
@@ -226,7 +226,7 @@ void multi_selection_menu(const Style& style, const sim::World& world, raft::Nod
         if (partition != nullptr) {
             label = input_text(*partition, world.node_count(), style.catalog) + "###" + std::string(id);
         }
-        const char* keys = command ? visible_shortcut(style, info(*command).menu_key()) : nullptr;
+        const char* keys = command ? visible_shortcut(style, key_label(*command)) : nullptr;
         const bool chosen = ImGui::MenuItem(label.c_str(), keys, false, !inputs.empty());
         explain_disabled(style, read_only_reason(world), actions);
         if (chosen) actions.emplace_back(ApplyInputs{inputs});
@@ -337,7 +337,7 @@ void message_context_menu(const Style& style, const RunContext& context, sim::Me
     input_item(style, style.imgui_label("menu.copy", "copy"), world, sim::Copy{message}, actions);
     const bool is_open = context.view_state.open_message() == message;
     if (!is_open && ImGui::MenuItem(style.imgui_label("menu.open_card", "open_card").c_str()))
-        append(actions, Outcome{open_message(message, context.session, context.lesson_in_control())});
+        append(actions, Outcome{open_message(message, context.session, context.policy)});
 }
 
 void menu_header(const Style& style, const ViewState& view_state, const render::Target& target,

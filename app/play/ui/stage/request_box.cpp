@@ -369,7 +369,7 @@ void send_or_hold_request(const RunContext& context, const RequestForm& request,
                           bool was_dropped, Actions& actions) {
     const bool is_for_one_side = request.to && !request.retries && sim::groups_of(context.world).count > 1;
     if ((was_dropped || is_for_one_side) && lacks_leader(context.world, *request.to)) {
-        if (context.lesson_in_control()) actions.emplace_back(TakeOver{});
+        if (!context.policy.controls_cluster) actions.emplace_back(TakeOver{});
         actions.emplace_back(HoldRequest{request});
     } else {
         actions.emplace_back(ApplyInputs{inputs});

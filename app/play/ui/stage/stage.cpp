@@ -118,7 +118,7 @@ struct Pointer {
 
 Pointer pointer_at(const Style& style, const RunContext& context, const render::View& view, const render::Scene& scene,
                    render::Point mouse) {
-    const bool is_asking = context.lesson_in_control() && context.lesson->is_asking();
+    const bool is_asking = context.lesson != nullptr && context.lesson->is_asking();
     const bool is_in_table = scene.logs.area.contains(mouse) || view.log_panel.contains(mouse) ||
                              scene.card.area.contains(mouse) || scene.card.replaces_ring;
     if (!sim::Capabilities(context.world).accepts_inputs() || is_asking || !view.visible.links || is_in_table)
@@ -189,7 +189,7 @@ void select_clicked_target(const Pointer& pointer, const RunContext& context, Ac
     const bool is_node = target && std::holds_alternative<render::NodeTarget>(*target);
     const bool is_entry = target && std::holds_alternative<render::EntryTarget>(*target);
     if (const auto* message = target ? std::get_if<render::MessageTarget>(&*target) : nullptr) {
-        append(actions, Outcome{open_message(message->message, context.session, context.lesson_in_control())});
+        append(actions, Outcome{open_message(message->message, context.session, context.policy)});
     } else {
         actions.emplace_back(Select{.target = pointer.link ? std::nullopt : target, .opens_card = is_node || is_entry});
     }
@@ -269,7 +269,7 @@ render::View view_of_stage(const Style& style, const RunContext& context, const 
         view.compared_with = &context.data.comparison->world;
         clear_foreign_message_highlights(Picture::Stage, context.view_state, view);
     }
-    view.interactive = sim::Capabilities(context.world).accepts_inputs() && !context.lesson_in_control();
+    view.interactive = sim::Capabilities(context.world).accepts_inputs() && context.policy.controls_cluster;
     view.motion = context.session.motion();
     view.log_panel = {space.size.x, 0, space.log_panel_size.x, space.log_panel_size.y};
     view.violation_panel = {view.log_panel.x, view.log_panel.bottom(), view.log_panel.width, space.violation_height};
@@ -315,7 +315,8 @@ render::Scene stage(const Style& style, const RunContext& context, const LessonF
     const ViewState& view_state = context.view_state;
     const sim::World& world = context.world;
     const ImVec2 corner = ImGui::GetCursorScreenPos();
-    const auto manual = context.lesson_in_control() ? std::nullopt : manual_mode_of(context.session, world, view_state);
+    const auto manual =
+        context.policy.controls_cluster ? manual_mode_of(context.session, world, view_state) : std::nullopt;
     const render::View view = view_of_stage(style, context, focus, space, manual);
     const float top = std::min(space.top_margin, space.size.y / 2);
     render::Scene scene =

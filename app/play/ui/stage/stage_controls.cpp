@@ -89,7 +89,7 @@ StageControlsPlan plan_stage_controls(const Style& style, const RunContext& cont
     const float em = style.em;
     const bool is_tall = size.y >= kMinHeightForExtraLine * em;
     StageControlsPlan plan;
-    if (!context.lesson_in_control() && uses_membership(world) && (is_tall || has_membership_work(style, world))) {
+    if (context.policy.controls_cluster && uses_membership(world) && (is_tall || has_membership_work(style, world))) {
         plan.members = plan_members_bar(style, size.x);
         plan.height = plan.members->height;
     }

@@ -180,7 +180,7 @@ void time_bar(const Style& style, const RunContext& context, const TimeBarPlan& 
         item_tooltip(style, style.text("help.toggle_timeline"));
     }
     // A narrow window has the logs as a table in any case.
-    if (ImGui::GetWindowWidth() >= kMinWidthForLogsButton * style.em && !context.lesson_in_control()) {
+    if (ImGui::GetWindowWidth() >= kMinWidthForLogsButton * style.em && context.policy.arranges_panels) {
         right -= menu_button_width(style, style.text("logs.show_logs"));
         ImGui::SetCursorPos({right, y});
         if (begin_menu_button(style, style.imgui_label("logs.show_logs", "log_table").c_str(), "###logs_menu")) {

@@ -193,7 +193,7 @@ void draw_timeline(const Style& style, const RunContext& context, const Timeline
         view_state.keyboard_focus || ImGui::IsMouseHoveringRect(corner, {corner.x + size.x, corner.y + size.y});
     const render::TimelineOptions options{
         .filter = view_state.message_filter,
-        .bookmarks = context.lesson_in_control() ? std::span<const sim::Bookmark>() : session.bookmarks(),
+        .bookmarks = context.policy.has_bookmarks ? session.bookmarks() : std::span<const sim::Bookmark>(),
         .alarms = alarms,
         .causes = causes,
         .occurrences = is_current_branch ? occurrences_of(context) : std::span<const render::Occurrence>(),

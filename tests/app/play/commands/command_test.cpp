@@ -61,10 +61,10 @@ TEST(CommandTable, has_texts_in_both_languages) {
 }
 
 TEST(CommandTable, gives_each_key_to_one_command) {
-    std::set<std::string_view> keys;
+    std::set<std::string> keys;
     for (const app::CommandInfo& command : app::all_commands()) {
-        for (const std::string_view key : command.keys)
-            EXPECT_TRUE(key.empty() || keys.insert(key).second) << key;
+        for (const app::Shortcut key : command.keys)
+            EXPECT_TRUE(key.empty() || keys.insert(app::label_of(key)).second) << app::label_of(key);
         EXPECT_TRUE(!command.keys.front().empty() || !command.menu.empty()) << "neither a key nor a menu entry";
     }
 }
@@ -79,7 +79,7 @@ TEST(CommandTable, matches_the_key_documentation) {
         const auto row = rows.find(without_separators(command.keys_in_help()));
         ASSERT_TRUE(row != rows.end()) << "docs/keys.md lacks: | " << command.keys_in_help() << " | " << text << " |";
         EXPECT_TRUE(row->second.starts_with(text)) << "docs/keys.md: " << row->second << "\nthe help: " << text;
-        const std::string_view alternative_key = command.keys.back();
+        const std::string alternative_key = app::label_of(command.keys.back());
         EXPECT_TRUE(command.keys_in_help().find(alternative_key) != std::string_view::npos ||
                     row->second.find(alternative_key) != std::string::npos)
             << "docs/keys.md does not name the key " << alternative_key;
@@ -133,7 +133,7 @@ TEST(CommandTable, commands_that_change_the_cluster_are_refused_for_an_imported_
     ASSERT_TRUE(scenario.config.imported);
     for (const app::CommandInfo& command : app::all_commands()) {
         const bool refused = why_not(scenario, command.command) == "keys.why_told";
-        EXPECT_EQ(refused, (command.traits & app::ChangesCluster) != 0) << command.keys.front();
+        EXPECT_EQ(refused, (command.traits & app::ChangesCluster) != 0) << app::key_label(command.command);
     }
 }
 

@@ -331,9 +331,9 @@ TEST(Keys, every_shortcut_can_be_pressed) {
     Interface ui;
     ui.pause_at(600 * kMs);
     for (const app::CommandInfo& command : app::all_commands()) {
-        for (const std::string_view key : command.keys) {
+        for (const app::Shortcut key : command.keys) {
             if (key.empty() || command.command == app::Command::Quit) continue;
-            ui.press(key);
+            ui.press(app::label_of(key, 1));
             ui.program().apply(app::ShowDialog{});
             ui.run_frames();
         }
