@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
+#include "app/framework/ui/widgets.h"
 #include "app/play/ui/dialogs/save_lesson_dialog.h"
-#include "app/play/ui/responsive_layout.h"
 #include "app/play/ui/shared/shortcuts.h"
 #include "app/play/ui/status_bars.h"
 #include "app/program/help_dialog.h"
@@ -103,10 +103,11 @@ void MainWindow::draw(const Style& style, const FrameContext& frame, Screen& scr
     ImGui::End();
 
     const float width = layout.notice_area ? layout.notice_area->width : size.x;
-    if (const auto notice = plan_notice(style, frame.notices, width)) {
+    const NoticeContent content = layout.notice.value_or(notice_content(style, window.overlays));
+    if (const auto notice = plan_notice(style, content, width, size)) {
         const float top = layout.notice_area ? layout.notice_area->y : size.y - notice->card_height - style.em;
         const float left = layout.notice_area ? layout.notice_area->x : 0;
-        notice_card(style, frame.notices, *notice, {left + width / 2, top}, actions);
+        notice_card(style, window.overlays, content, *notice, {left + width / 2, top}, actions);
     }
     if (window.settings.pointer_halo) pointer_halo(style);
     ImGui::GetIO().MousePos = mouse;

@@ -5,7 +5,6 @@
 #include "app/play/ui/dialogs/cluster_dialog.h"
 #include "app/play/ui/dialogs/film_dialog.h"
 #include "app/play/ui/dialogs/run_until_dialog.h"
-#include "app/play/ui/notices.h"
 #include "app/program/file_dialog.h"
 #include "app/program/palette.h"
 #include "app/program/top_bar.h"
@@ -16,7 +15,6 @@ namespace app {
 struct FrameContext {
     MenuContext menus;
     DialogContext dialogs;
-    NoticeContext notices;
 };
 
 class MainWindow {

@@ -201,11 +201,12 @@ CommandState Program::command_state() const {
     state.is_presenting = settings().presenting;
     state.is_in_lecture = screen().lecture() != nullptr || (is_lecturing() && !is_on_page());
     state.page_commands = screen().own_commands();
+    state.panels = play_.run->layout().panels;
     if (!is_on_page()) {
         state.lesson = lesson();
         state.why = data().why;
         state.message = data().message;
-        state.offers_next_item = memory().offers_next_item;
+        state.is_dragging = memory().is_dragging();
     }
     return state;
 }
@@ -233,8 +234,7 @@ void Program::frame(double seconds) {
         lessons_.save_item(item->key(), top.is_finished());
     }
 
-    Actions actions = actions_of_keys(command_state());
-    draw_window(elapsed, actions);
+    Actions actions = draw_window(elapsed);
     text_.glossary.show(style());
     // Dialogs are ImGui popups too, but do not count as menus.
     const bool menu_open = overlays_.dialog == Dialog::None && ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup);
@@ -246,29 +246,31 @@ void Program::frame(double seconds) {
     delay_input_on_focus_change();
 }
 
-void Program::draw_window(double seconds, Actions& actions) {
+Actions Program::draw_window(double seconds) {
     Screen& top = *stack_.back().screen;
+    const std::string_view run_request = !is_on_page() && last_list_.screen ? last_list_.screen->run_request() : "";
+    const TopBarPlan bar = plan_top_bar(style(), top, can_go_back(), is_embedded_, run_request);
+    WindowContext window = window_context(seconds);
+    window.size = ImGui::GetIO().DisplaySize;
+    window.top_bar_height = bar.height;
+    if (!is_on_page()) play_.run->prepare_frame(style(), window);
+    Actions actions = actions_of_keys(command_state());
     const FocusWatch focus_watch;
     accessibility_.begin_frame(style(), !input_queue_.is_busy());
-    const WindowContext window = window_context(seconds);
-    const std::optional<RunContext> run = is_on_page() ? std::nullopt : std::optional(play_.run->context(window));
-    const FrameContext context{.menus = {window, workspace_, command_state()},
-                               .dialogs = dialog_context(window),
-                               .notices = {overlays_, run ? &*run : nullptr}};
-    const std::string_view run_request = run && last_list_.screen ? last_list_.screen->run_request() : "";
-    window_.draw(style(), context, top, plan_top_bar(style(), top, can_go_back(), is_embedded_, run_request), actions);
+    window_.draw(style(), {{window, workspace_, command_state()}, dialog_context(window)}, top, bar, actions);
     accessibility_.end_frame(visit());
     // The buttons of a lesson change with its steps. If the focused one has gone, the lesson's card gets the focus.
     const bool is_in_lesson = view_state_.keyboard_focus && !is_on_page() && !document().policy().controls_time;
     if (focus_watch.release_lost_focus() && is_in_lesson && !ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup))
-        view_state_.focus = ViewState::Focus::Card;
+        view_state_.requests.focus = FrameRequests::Focus::Card;
+    return actions;
 }
 
 void Program::delay_input_on_focus_change() {
     const KeyboardTarget current{.field = ImGui::GetCurrentContext()->ActiveId,
                                  .dialog = overlays_.dialog,
                                  .menu = overlays_.menu_open,
-                                 .request_box = view_state_.focus_request_box,
+                                 .request_box = view_state_.requests.focuses_request_box,
                                  .keyboard_focus = view_state_.keyboard_focus};
     if (current != keyboard_target_) input_queue_.delay_input();
     keyboard_target_ = current;
@@ -388,7 +390,7 @@ void Program::handle(const OverlayAction& action) {
 
 void Program::handle(const ViewAction& action) {
     if (std::holds_alternative<PressedKey>(action) && !settings().pressed_keys) return;
-    app::apply(view_state_, action);
+    app::apply(view_state_, action, play_.run->layout().panels);
     const bool opens_tab = std::holds_alternative<ShowTab>(action) || std::holds_alternative<AskWhyNot>(action);
     if (opens_tab && !settings().tabs.contains(view_state_.tab)) handle(SettingsAction(KeepTab{view_state_.tab}));
 }

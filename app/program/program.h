@@ -81,6 +81,7 @@ class Program {
 
     // These belong to the run that is shown, or was shown last.
     Session& session() { return document().session(); }
+    const RunScreen& run() const { return *play_.run; }
     const FrameMemory& memory() const { return play_.run->memory(); }
     const PanelData& data() const { return play_.run->data(); }
     const Autosave& autosave() const { return play_.autosave; }
@@ -117,7 +118,7 @@ class Program {
     WindowContext window_context(double seconds) const;
     DialogContext dialog_context(const WindowContext& window) const;
     CommandState command_state() const;
-    void draw_window(double seconds, Actions& actions);
+    Actions draw_window(double seconds);
     void advance(double seconds);
     bool refresh_storage(double seconds);
     double seconds_until_flush() const;

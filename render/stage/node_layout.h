@@ -61,9 +61,6 @@ class LayoutCache {
     // `visible` is used in place of View::visible.
     const StageLayout& get(int nodes, Rect area, const View& view, const VisibleParts& visible);
 
-    // Returns the result of the last call of get().
-    const StageLayout& last() const { return layout_; }
-
   private:
     struct Arguments {
         int nodes = 0;

@@ -27,8 +27,6 @@ namespace render {
 
 namespace {
 
-constexpr float kCardMargin = 0.3F; // in em, around the card of a message
-
 // The positions of the cuts on links: first for the current partition, then for each partition in which a visible
 // message was lost.
 std::vector<PartitionCuts> cut_positions(const StageCanvas& canvas, const Groups& current_groups,
@@ -43,88 +41,6 @@ std::vector<PartitionCuts> cut_positions(const StageCanvas& canvas, const Groups
                                                      partition_lines_of(canvas.layout, message_groups))});
     }
     return cuts;
-}
-
-// How the area of a stage is divided.
-struct StageAreas {
-    Rect ring;      // with the clients and the leases
-    Rect table;     // empty unless the table of logs is outside `ring`; the layout of the ring may then include one
-    Rect violation; // for the caption of a violation; it may cover the bottom of `table`
-    Rect card = {}; // of a message; on a small stage, `ring` is then empty
-};
-
-StageAreas areas_of(const View& view, Rect whole) {
-    const float table_width = table_width_beside_ring({whole.width, whole.height}, view.font_size);
-    StageAreas areas{.ring = whole, .table = {}, .violation = {}};
-    if (view.log_panel.width > 0) {
-        areas.table = view.log_panel;
-        areas.violation = view.violation_panel;
-    } else if (view.visible.log_table && view.visible.log_space && table_width > 0) {
-        areas.ring.width -= table_width;
-        areas.table = {areas.ring.right(), whole.y, whole.width - areas.ring.width, whole.height};
-        areas.violation = violation_strip(view, areas.table);
-    }
-    // A caption below the table does not move the nodes. Only if it has no place there does it take space from the
-    // ring.
-    if (areas.violation.height <= 0) {
-        areas.violation = violation_strip(view, whole);
-        areas.ring.height -= areas.violation.height;
-    }
-    return areas;
-}
-
-// Divides a column between the table and the card. If it is too short, both shrink alike.
-void split_column(const View& view, int nodes, Rect column, StageAreas& areas) {
-    const float scale = std::min(1.0F, column.height / card_column_height(view, nodes, column.width, kTightRowPitch));
-    const float margin = kCardMargin * view.font_size;
-    const float height = scale * message_card_height(view, column.width);
-    areas.card = {column.x + margin, column.bottom() - margin - height, column.width - 2 * margin, height};
-    areas.table = {column.x, column.y, column.width, areas.card.y - column.y};
-}
-
-// The card goes below the table: beside the ring, or else below it. Only if both fail does it take the ring's place.
-// A card without buttons never does so; the result is then empty.
-StageAreas areas_with_card(const View& view, int nodes, Rect whole) {
-    constexpr float kMinRingHeight = 13;         // em
-    constexpr float kMinPresentedRingHeight = 8; // em
-    StageAreas areas{.ring = whole, .table = {}, .violation = view.violation_panel};
-    Rect column = view.log_panel;
-    if (column.width > 0 && !fits_card_column(view, nodes, {column.width, column.height})) return {};
-    if (column.width <= 0) {
-        const float width = table_width_beside_ring({whole.width, whole.height}, view.font_size);
-        const float wanted = card_column_height(view, nodes, whole.width, kTightRowPitch);
-        const float min_ring = (view.presenting ? kMinPresentedRingHeight : kMinRingHeight) * view.font_size;
-        const float height = std::min(wanted, whole.height - min_ring);
-        // Only the large text of a presentation may shrink for the ring's sake.
-        const bool fits_below =
-            view.presenting ? fits_card_column(view, nodes, {whole.width, height}) : height >= wanted;
-        if (width > 0 && fits_card_column(view, nodes, {width, whole.height})) {
-            areas.ring.width -= width;
-            column = {areas.ring.right(), whole.y, width, whole.height};
-        } else if (fits_below) {
-            areas.ring.height -= height;
-            column = {whole.x, areas.ring.bottom(), whole.width, height};
-        }
-    }
-    if (column.width > 0) {
-        split_column(view, nodes, column, areas);
-        if (areas.violation.height <= 0) {
-            areas.violation = violation_strip(view, areas.ring);
-            areas.ring.height -= areas.violation.height;
-        }
-        return areas;
-    }
-
-    areas = {};
-    if (view.card_button_height <= 0) return areas;
-    if (fits_card_column(view, nodes, {whole.width, whole.height}) || whole.width < whole.height) {
-        split_column(view, nodes, whole, areas);
-    } else { // as on a phone that is held sideways
-        areas.table = {whole.x, whole.y, whole.width / 2, whole.height};
-        areas.card =
-            grown({areas.table.right(), whole.y, whole.width / 2, whole.height}, -kCardMargin * view.font_size);
-    }
-    return areas;
 }
 
 // The part of the stage above or beside the table of logs.
@@ -185,7 +101,7 @@ void draw_table(const StageCanvas& canvas, const StageAreas& areas, Rect place_i
     const View& view = canvas.view;
     if (view.log_panel.width > 0) draw_panel(canvas.scene, *view.theme, panels_of(view));
     const Rect area = areas.table.width > 0 ? grown(areas.table, -kLogPanelMargin * view.font_size) : place_in_layout;
-    if (areas.card.height > 0) {
+    if (areas.has_card()) {
         LogGrid grid = draw_cluster_logs(canvas, area, area.bottom());
         grid.x += areas.card.center().x - areas.table.center().x; // if the card is beside the table
         draw_message_card(canvas, areas.card, std::move(grid));
@@ -221,60 +137,52 @@ void draw_traffic(const StageCanvas& canvas, const std::vector<ClientPosition>& 
     if (opacity < 1) draw_time_lapse_icon(canvas, 1 - opacity);
 }
 
-Scene scene_without_ring(const sim::World& world, const View& view, Rect area, const StageAreas& areas) {
-    Scene scene{.area = area, .shapes = {}, .hits = {}, .halos = {}, .card = {.replaces_ring = true}};
+Rect area_below_leases(const sim::World& world, const View& view, Rect ring) {
+    const float height = leases_height(world, view);
+    return {ring.x, ring.y + height, ring.width, ring.height - height};
+}
+
+Scene scene_without_ring(const sim::World& world, const View& view, const StageAreas& areas) {
+    Scene scene{.area = areas.whole, .shapes = {}, .hits = {}, .halos = {}, .card = {.replaces_ring = true}};
     const StageThemes themes = stage_themes(view, world);
     const StageLayout no_layout;
-    FreeSpace space(area);
+    FreeSpace space(areas.whole);
     draw_table({world, view, themes.normal, *view.catalog, no_layout, scene, space, themes}, areas, {});
     return scene;
 }
 
 } // namespace
 
-float card_column_height(const View& view, int nodes, float width, float pitch) {
-    const float em = view.font_size;
-    const float table =
-        pitch > kTightRowPitch ? cluster_logs_height(nodes, pitch, em) : log_table_height(nodes, pitch, em);
-    return table + (2 * kLogPanelMargin + kCardMargin) * em + message_card_height(view, width);
-}
-
-bool fits_card_column(const View& view, int nodes, Point size) {
-    constexpr float kMinScale = 0.78F;
-    return size.y >= kMinScale * card_column_height(view, nodes, size.x, kTightRowPitch);
-}
-
-float table_width_beside_ring(Point size, float em) {
-    constexpr float kMinWidth = 42; // em; in a narrower stage, the layout of the ring finds a place for the table
-    constexpr float kMinAspectRatio = 1.3F;
-    constexpr float kTableShare = 0.42F; // of the width
-    return size.x >= std::max(kMinWidth * em, kMinAspectRatio * size.y) ? std::round(kTableShare * size.x) : 0;
-}
-
 Scene stage_scene(const sim::World& world, const View& view, Rect area) {
     LayoutCache empty_cache;
     return stage_scene(world, view, area, empty_cache);
 }
 
-Scene stage_scene(const sim::World& world, const View& view, Rect whole_area, LayoutCache& layout_cache) {
-    const bool has_card = view.message_card != nullptr;
-    const StageAreas areas =
-        has_card ? areas_with_card(view, world.node_count(), whole_area) : areas_of(view, whole_area);
-    if (has_card && areas.card.height <= 0) {
+Scene stage_scene(const sim::World& world, const View& view, Rect area, LayoutCache& layout_cache) {
+    return stage_scene_in(world, view, stage_areas(view, world.node_count(), area), layout_cache);
+}
+
+const StageLayout& ring_layout(const sim::World& world, const View& view, const StageAreas& areas,
+                               LayoutCache& layout_cache) {
+    VisibleParts in_ring_area = view.visible;
+    if (areas.table.width > 0) in_ring_area.log_space = false;
+    return layout_cache.get(world.node_count(), area_below_leases(world, view, areas.ring), view, in_ring_area);
+}
+
+Scene stage_scene_in(const sim::World& world, const View& view, const StageAreas& areas, LayoutCache& layout_cache) {
+    if (view.message_card != nullptr && !areas.has_card()) {
         View without_card = view;
         without_card.message_card = nullptr;
-        return stage_scene(world, without_card, whole_area, layout_cache);
+        return stage_scene_in(world, without_card, areas, layout_cache);
     }
-    if (has_card && areas.ring.width <= 0) return scene_without_ring(world, view, whole_area, areas);
+    if (areas.card_replaces_ring()) return scene_without_ring(world, view, areas);
     const Rect area = areas.ring;
     Scene scene{.area = area, .shapes = {}, .hits = {}, .halos = {}};
     scene.shapes.reserve(512);
     scene.hits.reserve(256);
     const Rect lease_area{area.x, area.y, area.width, leases_height(world, view)};
-    const Rect below_leases{area.x, lease_area.bottom(), area.width, area.height - lease_area.height};
-    VisibleParts in_ring_area = view.visible;
-    if (areas.table.width > 0) in_ring_area.log_space = false;
-    const StageLayout& layout = layout_cache.get(world.node_count(), below_leases, view, in_ring_area);
+    const Rect below_leases = area_below_leases(world, view, area);
+    const StageLayout& layout = ring_layout(world, view, areas, layout_cache);
     const Groups groups = groups_of(world);
     const std::vector<Curve> partition_lines = partition_lines_of(layout, groups);
     FreeSpace space(below_leases);
@@ -309,9 +217,9 @@ Scene stage_scene(const sim::World& world, const View& view, Rect whole_area, La
     draw_traffic(canvas, clients, paths);
 
     // The camera zooms only what has been drawn so far.
-    const Rect column = has_card ? bounding_rect(areas.table, areas.card) : areas.table;
+    const Rect column = areas.has_card() ? bounding_rect(areas.table, areas.card) : areas.table;
     apply_camera(canvas, column.width > 0 ? bounding_rect(area, column) : area);
-    scene.area = view.log_panel.width > 0 ? bounding_rect(whole_area, panels_of(view)) : whole_area;
+    scene.area = view.log_panel.width > 0 ? bounding_rect(areas.whole, panels_of(view)) : areas.whole;
     draw_table(canvas, areas, table);
     draw_number_badges(scene, view);
     draw_violation(scene, view, areas.violation);

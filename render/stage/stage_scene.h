@@ -6,23 +6,20 @@
 #include "render/scene/scene.h"
 #include "render/scene/view.h"
 #include "render/stage/node_layout.h"
+#include "render/stage/stage_areas.h"
 
 namespace render {
-
-// The space in em between the table of logs and the edges of View::log_panel.
-inline constexpr float kLogPanelMargin = 0.6F;
-
-// Returns the height in pixels of a column with the table of logs above View::message_card, if the table's rows are
-// `pitch` em apart.
-float card_column_height(const View& view, int nodes, float width, float pitch);
-// Returns whether a column of this size can hold both, if necessary with smaller text.
-bool fits_card_column(const View& view, int nodes, Point size);
-// Returns the width of the table of logs beside the ring, or 0 if a stage of this size is too narrow for that.
-float table_width_beside_ring(Point size, float em);
 
 Scene stage_scene(const sim::World& world, const View& view, Rect area);
 
 // The same for repeated calls, such as once per frame: `layout_cache` keeps the layout as long as it does not change.
-Scene stage_scene(const sim::World& world, const View& view, Rect whole_area, LayoutCache& layout_cache);
+Scene stage_scene(const sim::World& world, const View& view, Rect area, LayoutCache& layout_cache);
+
+// The same for a caller that has divided the area already, with this view.
+Scene stage_scene_in(const sim::World& world, const View& view, const StageAreas& areas, LayoutCache& layout_cache);
+
+// Returns where that scene has its nodes. The areas must have a ring.
+const StageLayout& ring_layout(const sim::World& world, const View& view, const StageAreas& areas,
+                               LayoutCache& layout_cache);
 
 } // namespace render

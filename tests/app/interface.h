@@ -92,6 +92,7 @@ class Interface {
     const sim::World& world() { return session().world(); }
     const app::Overlays& overlays() const { return program_->overlays(); }
     const app::ViewState& view_state() const { return program_->view_state(); }
+    const app::RunScreen& run() const { return program_->run(); }
     // Applies the action as if a panel had requested it, and draws a few frames.
     void apply(const app::Action& action);
     const std::filesystem::path& folder() const { return folder_; }

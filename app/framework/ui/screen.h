@@ -5,6 +5,7 @@
 
 #include "app/framework/share_link.h"
 #include "app/framework/ui/lecture_part.h"
+#include "app/framework/ui/notice_card.h"
 #include "app/framework/ui/style.h"
 #include "app/framework/ui/window_context.h"
 #include "app/framework/workspace.h"
@@ -15,6 +16,7 @@ namespace app {
 struct ScreenLayout {
     std::optional<render::Rect> notice_area; // notices hang from its top; nullopt: they are at the window's bottom
     bool focuses_top_bar = false;
+    std::optional<NoticeContent> notice = {}; // replaces the plain card of the notice
 };
 
 struct StorageWarning {

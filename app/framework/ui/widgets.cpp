@@ -122,6 +122,19 @@ bool primary_button(const Style& style, const char* label, bool enabled) {
     return pressed;
 }
 
+void draw_edge(const Style& style, Edge edge) {
+    if (edge == Edge::None) return;
+    const float thickness = std::max(1.0F, std::round(style.em / 15));
+    const ImVec2 min = ImGui::GetWindowPos();
+    const ImVec2 size = ImGui::GetWindowSize();
+    ImVec2 from = min;
+    ImVec2 to{min.x + size.x, min.y + size.y};
+    if (edge == Edge::Top) to.y = from.y + thickness;
+    if (edge == Edge::Bottom) from.y = to.y - thickness;
+    if (edge == Edge::Left) to.x = from.x + thickness;
+    ImGui::GetWindowDrawList()->AddRectFilled(from, to, to_u32(style.theme.border));
+}
+
 float row_padding_y(const Style& style, float min_padding) {
     return std::round(std::max(min_padding, (style.touch_size - ImGui::GetTextLineHeight()) / 2));
 }

@@ -9,6 +9,10 @@
 
 namespace app {
 
+// Draws the thin line that separates the current ImGui window from its neighbor on this side.
+enum class Edge { None, Top, Bottom, Left };
+void draw_edge(const Style& style, Edge edge);
+
 // A dark button for the most important action.
 bool primary_button(const Style& style, const char* label, bool enabled = true);
 

@@ -1,6 +1,8 @@
 // What the window offers to every screen for drawing one frame.
 #pragma once
 
+#include <imgui.h>
+
 #include <span>
 
 #include "app/framework/course.h"
@@ -20,6 +22,9 @@ struct WindowContext {
     int visit = 0;                         // the number of the screen's entry in the stack
     double seconds = 0;                    // since the last frame
     bool is_lecture_item = false;          // see Screen::lecture
+
+    ImVec2 size = {};         // of the whole window, in pixels
+    float top_bar_height = 0; // the screen gets the rest
 
     // What the platform can do.
     bool can_share = false; // it can pack a file into a link

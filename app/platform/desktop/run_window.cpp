@@ -132,8 +132,7 @@ int save_picture(Program& program, Window& window, const StartupRequest& request
     }
     const auto moving = [&] {
         const bool run_moves = !program.is_on_page() && program.session().is_moving();
-        return program.session().seek_target() || run_moves || program.memory().camera.progress < 1 ||
-               program.memory().is_animating;
+        return program.session().seek_target() || run_moves || program.run().is_animating();
     };
     for (int frame = 0; frame < kFramesToSettle || moving(); ++frame) {
         window.wait(0);

@@ -81,8 +81,7 @@ ImGuiKey key_of(std::string_view code) {
     return found == kNamed.end() ? ImGuiKey_None : found->second;
 }
 
-bool consumes_scroll(const ViewState& view_state, ImVec2 at, float delta_y) {
-    if (view_state.line_tool != LineTool::None || view_state.drawing) return true;
+bool consumes_scroll(ImVec2 at, float delta_y) {
     ImGuiWindow* window = nullptr;
     ImGui::FindHoveredWindowEx(at, false, &window, nullptr);
     for (; window != nullptr; window = window->ParentWindow) {

@@ -5,8 +5,6 @@
 
 #include <imgui.h>
 
-#include "app/play/session/view_state.h"
-
 namespace app {
 
 // Translates a KeyboardEvent.code, such as "KeyA" or "ArrowLeft", which names the position of a key and not its
@@ -15,7 +13,7 @@ ImGuiKey key_of(std::string_view code);
 
 // Returns whether the program handles the wheel, or a vertical swipe, at this point. If not, the embedding page
 // scrolls. The sign of `delta_y` gives the direction, positive for down; 0 means either.
-bool consumes_scroll(const ViewState& view_state, ImVec2 at, float delta_y);
+bool consumes_scroll(ImVec2 at, float delta_y);
 
 // Scrolls the window at `at` to follow a touch that moved down or right by `delta` pixels. At its end, the parent
 // window scrolls on. Returns true if the movement has no other effect, even if nothing scrolls.

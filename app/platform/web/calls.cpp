@@ -72,8 +72,8 @@ EMSCRIPTEN_KEEPALIVE void raftarium_close_menus(Page* page) {
 EMSCRIPTEN_KEEPALIVE bool raftarium_closes(Page* page) {
     const app::ViewState& view_state = page->program().view_state();
     const app::Overlays& overlays = page->program().overlays();
-    const bool has_overlay = overlays.dialog != app::Dialog::None || overlays.menu_open ||
-                             (view_state.panel_collapsed && view_state.panel_revealed);
+    const bool has_overlay =
+        overlays.dialog != app::Dialog::None || overlays.menu_open || page->program().run().layout().panels.is_revealed;
     const bool has_focus = view_state.keyboard_focus || ImGui::GetIO().WantTextInput;
     const bool has_selection = view_state.selected || view_state.zoomed_node || view_state.compared_branch;
     const bool can_leave_page = page->program().is_on_page() && page->program().can_go_back();
@@ -120,7 +120,8 @@ EMSCRIPTEN_KEEPALIVE void raftarium_wheel(Page* page, float x, float y, bool is_
 EMSCRIPTEN_KEEPALIVE bool raftarium_uses_movement(Page* page, float x, float y, float delta_y) {
     // A touch that begins on the value of the request box drags that value instead of scrolling the page.
     if (delta_y == 0 && page->program().memory().value.rect.contains({x, y})) return true;
-    return app::consumes_scroll(page->program().view_state(), {x, y}, delta_y);
+    const bool has_line_tool = page->program().view_state().line_tool != app::LineTool::None;
+    return has_line_tool || page->program().memory().is_dragging() || app::consumes_scroll({x, y}, delta_y);
 }
 
 // Returns what the stage shows and where, as JSON, for tests that cannot look into a canvas. `scale` is the number of

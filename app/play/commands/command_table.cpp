@@ -41,7 +41,7 @@ Outcome press_highlighted(const CommandState& state) {
         Actions actions = main_card_button(state).actions;
         return actions.empty() ? unavailable("opened.cannot_follow") : Outcome{std::move(actions)};
     }
-    return state.offers_next_item ? Outcome{{OpenNextItem{}}} : play_or_pause(state);
+    return state.panels.offers_next_item ? Outcome{{OpenNextItem{}}} : play_or_pause(state);
 }
 
 Outcome lesson_back(const CommandState& state) {
@@ -107,11 +107,11 @@ Outcome redo(const CommandState& state) {
 }
 
 Outcome next_tab(const CommandState& state) {
-    return only_if(!state.view_state.tabs.empty(), ShowNextTab{}, "keys.why_no_panel");
+    return only_if(!state.panels.tabs.empty(), ShowNextTab{}, "keys.why_no_panel");
 }
 
 Outcome toggle_log_table(const CommandState& state) {
-    return {{ShowLogTable{!state.view_state.shows_log_table}}};
+    return {{ShowLogTable{!state.panels.has_log_table}}};
 }
 
 Outcome toggle_zoom(const CommandState& state) {
@@ -285,7 +285,7 @@ Outcome next_branch(const CommandState& state) {
 Outcome ask_next_question(const CommandState& state) {
     const ViewState& view_state = state.view_state;
     // In a lesson, the first question is about what the step has just shown.
-    if (!state.policy().arranges_panels && !view_state.selected && !view_state.tabs.contains(Tab::Why))
+    if (!state.policy().arranges_panels && !view_state.selected && !state.panels.tabs.contains(Tab::Why))
         return {{AskWhyNot{}}};
     const std::vector<why::Claim> claims = why::false_claims(view_state.selected, state.world);
     const auto current = std::ranges::find_if(
@@ -316,7 +316,7 @@ Outcome save_as_lesson(const CommandState& state) {
 // Closes or ends what was opened last.
 Outcome escape(const CommandState& state) {
     const ViewState& view_state = state.view_state;
-    if (view_state.drawing) return {}; // the gesture handles the key itself
+    if (state.is_dragging) return {}; // the gesture handles the key itself
     if (state.session.progress() && view_state.seeking_for >= kSeekProgressDelay) return {{CancelSeek{}}};
     if (state.overlays.dialog != Dialog::None || state.overlays.desktop_dialog != Dialog::None)
         return {{ShowDialog{Dialog::None}}};
@@ -325,7 +325,7 @@ Outcome escape(const CommandState& state) {
     if (view_state.open_message() != 0 && !view_state.card_open && !state.overlays.menu_open) return {{OpenMessage{}}};
     if (view_state.compared_branch) return {{Compare{}}};
     if (view_state.zoomed_node) return {{ZoomToNode{}}};
-    if (view_state.panel_collapsed && view_state.panel_revealed) return {{ClosePanel{}}};
+    if (state.panels.is_revealed) return {{ClosePanel{}}};
     if (view_state.selected) return {{Select{}}};
     if (state.why != nullptr) return {{ShowTab{Tab::Events}}};
     return {};

@@ -115,15 +115,16 @@ struct CommandState {
     // The open lesson, if it is shown. The run's own menus and buttons leave it null: they control the run, and the
     // lesson's card has its own buttons.
     const LessonPlayer* lesson = nullptr;
-    const WhyData* why = nullptr;            // nullptr while its tab is not open
-    raft::NodeSet nodes = {};                // the nodes whose menu is open; empty: the selected nodes
-    std::size_t digit = 0;                   // which of the keys 1 … 9 was pressed
-    bool has_lesson = lesson != nullptr;     // a lesson is open, even if `lesson` was left null
-    bool is_on_page = false;                 // the screen shows no run
-    bool has_own_picture = false;            // the page has a picture that can be exported
-    bool offers_next_item = false;           // the run is at its end, and a button leads to the next item of the course
-    bool is_repeat = false;                  // the key is being held down
-    std::vector<Command> page_commands = {}; // see Screen::own_commands
+    const WhyData* why = nullptr;        // nullptr while its tab is not open
+    raft::NodeSet nodes = {};            // the nodes whose menu is open; empty: the selected nodes
+    std::size_t digit = 0;               // which of the keys 1 … 9 was pressed
+    bool has_lesson = lesson != nullptr; // a lesson is open, even if `lesson` was left null
+    bool is_on_page = false;             // the screen shows no run
+    bool has_own_picture = false;        // the page has a picture that can be exported
+    PanelPlacement panels = {};
+    bool is_dragging = false;                         // the user is drawing a line on the stage, or dragging the value
+    bool is_repeat = false;                           // the key is being held down
+    std::vector<Command> page_commands = {};          // see Screen::own_commands
     const history::MessageJourney* message = nullptr; // of the card that the user has opened
     bool is_presenting = false;
     bool is_in_lecture = false; // the screen is an item of a lecture, or a run that was opened from one

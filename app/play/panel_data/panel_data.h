@@ -61,7 +61,10 @@ struct PanelView {
     const Caption* caption = nullptr;
 };
 
+// Leaves out the contents of the tabs, because the layout decides which of them is open, and depends on the rest.
 PanelData panel_data(PanelDataCache& cache, const Session& session, const ViewState& view_state, const PanelView& view,
                      const render::Catalog& catalog, std::string_view language);
+void add_tab_data(PanelData& data, Tab tab, PanelDataCache& cache, const Session& session, const ViewState& view_state,
+                  const render::Catalog& catalog, std::string_view language);
 
 } // namespace app

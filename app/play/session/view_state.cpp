@@ -33,22 +33,22 @@ void follow_playhead(ViewState& view_state, sim::Time now) {
 }
 
 // If the panel and the request box do not both fit, the one opened last is shown.
-void reveal_panel(ViewState& view_state) {
-    if (view_state.card_hides_panel) view_state.exchange.clear();
-    view_state.panel_revealed = view_state.panel_collapsed;
-    if (!view_state.panel_and_request_box_fit) view_state.request_revealed = false;
+void reveal_panel(ViewState& view_state, const PanelPlacement& panels) {
+    if (panels.card_hides_panel) view_state.exchange.clear();
+    view_state.panel_revealed = panels.is_collapsed;
+    if (!panels.panel_and_request_box_fit) view_state.request_revealed = false;
 }
 
 // A collapsed panel opens at its first tab and closes after its last.
-void show_next_tab(ViewState& view_state) {
-    if (view_state.tabs.empty()) return;
-    if (view_state.card_hides_panel) view_state.exchange.clear();
-    const Tab first = view_state.tabs.or_first(Tab{});
-    const auto next = view_state.tabs.after(view_state.tabs.or_first(view_state.tab));
-    if (!view_state.panel_collapsed) {
+void show_next_tab(ViewState& view_state, const PanelPlacement& panels) {
+    if (panels.tabs.empty()) return;
+    if (panels.card_hides_panel) view_state.exchange.clear();
+    const Tab first = panels.tabs.or_first(Tab{});
+    const auto next = panels.tabs.after(panels.tabs.or_first(view_state.tab));
+    if (!panels.is_collapsed) {
         view_state.tab = next.value_or(first);
     } else if (!view_state.panel_revealed) {
-        reveal_panel(view_state);
+        reveal_panel(view_state, panels);
         view_state.tab = first;
     } else if (next) {
         view_state.tab = *next;
@@ -156,7 +156,7 @@ ShowTimeRange full_time_range(const Session& session) {
     return {0, end + fraction_of(end, kTrailingMargin / (1 - kTrailingMargin))};
 }
 
-void apply(ViewState& view_state, const ViewAction& action) {
+void apply(ViewState& view_state, const ViewAction& action, const PanelPlacement& panels) {
     std::visit(
         raft::Overloaded{
             [&](const Select& select) {
@@ -189,38 +189,38 @@ void apply(ViewState& view_state, const ViewAction& action) {
             [&](const OpenMenu& menu) {
                 view_state.menu = menu;
                 view_state.card_open = false;
-                view_state.menu_requested = true;
+                view_state.requests.opens_menu = true;
             },
             [&](const ShowTab& show) {
                 view_state.tab = show.tab;
                 // The hovered text disappears with the previous tab.
                 if (view_state.hovered_in == Picture::Side) view_state.hovered.reset();
-                reveal_panel(view_state);
+                reveal_panel(view_state, panels);
             },
             [&](const AskWhyNot& ask) {
                 view_state.question = ask.claim;
                 ++view_state.question_count;
                 view_state.question_entry.reset();
                 view_state.tab = Tab::Why;
-                reveal_panel(view_state);
-                view_state.panel_revealed = true; // the next frame finds out whether the tab was hidden
+                reveal_panel(view_state, panels);
+                view_state.panel_revealed = true; // a lesson may hide the tab even in a large window
             },
             [&](const ExplainEvent& event) { view_state.explained_event = event.number; },
-            [&](ShowNextTab) { show_next_tab(view_state); },
+            [&](ShowNextTab) { show_next_tab(view_state, panels); },
             [&](ClosePanel) { view_state.panel_revealed = false; },
             [&](const PressedKey& pressed) {
                 view_state.pressed_key = pressed;
                 view_state.seconds_since_key_press = 0;
             },
             [&](FocusRequestBox) {
-                if (view_state.card_fills_stage) view_state.exchange.clear();
-                view_state.focus_request_box = true;
+                if (panels.card_hides_request_box) view_state.exchange.clear();
+                view_state.requests.focuses_request_box = true;
                 view_state.request_revealed = true;
-                if (!view_state.panel_and_request_box_fit) view_state.panel_revealed = false;
+                if (!panels.panel_and_request_box_fit) view_state.panel_revealed = false;
             },
             [&](FocusNextPart) {
                 view_state.keyboard_focus = true;
-                view_state.focus = ViewState::Focus::NextPart;
+                view_state.requests.focus = FrameRequests::Focus::NextPart;
             },
             [&](LeaveKeyboardFocus) { view_state.keyboard_focus = false; },
             [&](const ShowTimeRange& range) { set_time_range(view_state, range); },
@@ -235,8 +235,8 @@ void apply(ViewState& view_state, const ViewAction& action) {
                 if (!show.visible) set_open_message(view_state, {}); // the card needs the table
             },
             [&](ToggleVariables) {
-                view_state.shows_variables = !view_state.shows_variables || !view_state.shows_log_table;
-                if (!view_state.shows_log_table) view_state.log_table = true;
+                view_state.shows_variables = !view_state.shows_variables || !panels.has_log_table;
+                if (!panels.has_log_table) view_state.log_table = true;
             },
             [&](const ShowLogsFrom& show) { view_state.logs_from = show.index; },
             [&](ToggleMinorEvents) { view_state.minor_events = !view_state.minor_events; },
@@ -383,7 +383,7 @@ void sync_with_session(ViewState& view_state, const Session& session) {
 
 void reset_for_new_screen(ViewState& view_state) {
     static_cast<RunView&>(view_state) = {};
-    view_state.drawing = false;
+    view_state.requests.opens_menu = false;
     view_state.seeking_for = 0;
     view_state.message_filter.nodes = {};
 }

@@ -1,5 +1,5 @@
-// The state of the view: the selection, the open tab, and the timeline's range. None of it changes the
-// world, and none of it is saved.
+// The state of the view: the selection, the open tab, and the timeline's range. None of it changes the world, and none
+// of it is saved. Actions, time and the run change it; drawing never does.
 #pragma once
 
 #include <cstdint>
@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "app/framework/action.h"
+#include "app/play/session/panel_placement.h"
 #include "app/play/session/request_form.h"
 #include "app/play/session/session.h"
 #include "raft/sim/world.h"
@@ -28,10 +29,8 @@ struct RunView {
     raft::NodeSet multi_selection; // all selected nodes if there are two or more; one of them is `selected`
     std::optional<render::Target> hovered;
     Picture hovered_in{};
-    double hovered_for = 0;       // seconds
-    std::optional<OpenMenu> menu; // the context menu that is open, or that opens in the next frame
-    // `menu` opens in the next frame.
-    bool menu_requested = false;
+    double hovered_for = 0;                    // seconds
+    std::optional<OpenMenu> menu;              // the context menu that is open, or that opens in the next frame
     std::optional<raft::Entry> question_entry; // the entry that the question is about; another one may replace it later
     std::optional<why::Claim> question;        // the claim for which the user asks "why not?"
     std::uint64_t explained_event = 0;         // see ExplainEvent; 0: the latest event
@@ -53,25 +52,26 @@ struct RunView {
     bool hint_closed = false; // the user has dismissed the scenario's hint
 };
 
+// What actions have asked Dear ImGui to do once. The next frame takes it over.
+struct FrameRequests {
+    enum class Focus { Unchanged, NextPart, Card };
+    Focus focus = Focus::Unchanged; // where the keyboard focus moves
+    bool focuses_request_box = false;
+    bool opens_menu = false; // see RunView::menu
+};
+
 struct ViewState : RunView {
-    bool drawing = false; // the user was drawing a line or dragging the value when the last frame ended
     Tab tab = Tab::Events;
-    TabSet tabs = TabSet::all(); // the panel's tabs, as of the last frame
-    int question_count = 0;      // the number of questions asked so far
-    PressedKey pressed_key;      // the last key pressed
+    int question_count = 0; // the number of questions asked so far
+    PressedKey pressed_key; // the last key pressed
     double seconds_since_key_press = kKeyDisplaySeconds;
     bool minor_events = false;
     StepKind step_kind = StepKind::Election;          // the kind of event that Shift+arrow steps to
     std::optional<raft::Rule> expanded_rule;          // in the summary of Figure 2
     std::optional<check::Property> expanded_property; // in the summary of Figure 3
-    bool panel_collapsed = false;                     // the side panel has no space of its own, as of the last frame
     bool panel_revealed = false;                      // the user has opened the collapsed panel
-    bool request_revealed = false;         // the user has opened the request box, so it is shown even in a small window
-    bool panel_and_request_box_fit = true; // side by side, as of the last frame
-    bool shows_log_table = false;          // as of the last frame
-    bool card_hides_panel = false;         // the card of a message takes the side panel's place, as of the last frame
-    bool card_fills_stage = false;         // it takes that of the request box too
-    bool shows_variables = false;          // see ToggleVariables
+    bool request_revealed = false; // the user has opened the request box, so it is shown even in a small window
+    bool shows_variables = false;  // see ToggleVariables
 
     sim::MessageId open_message() const { return exchange.empty() ? 0 : exchange.back(); }
 
@@ -80,9 +80,7 @@ struct ViewState : RunView {
 
     // Whether the arrow keys, Enter and Space navigate between controls instead of controlling the run.
     bool keyboard_focus = false;
-    enum class Focus { Unchanged, NextPart, Card };
-    Focus focus = Focus::Unchanged; // where the focus moves in the next frame
-    bool focus_request_box = false; // for the next frame
+    FrameRequests requests;
 
     // The timeline's visible range.
     sim::Time visible_from = 0;
@@ -113,7 +111,8 @@ inline sim::Time fraction_of(sim::Time span, double fraction) {
 // Returns the range of the whole run plus the trailing margin.
 ShowTimeRange full_time_range(const Session& session);
 
-void apply(ViewState& view_state, const ViewAction& action);
+// `panels` belongs to the layout on which the user has acted.
+void apply(ViewState& view_state, const ViewAction& action, const PanelPlacement& panels);
 
 // The seconds after which a seek shows its progress. Most seeks finish sooner.
 inline constexpr double kSeekProgressDelay = 0.25;

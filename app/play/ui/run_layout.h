@@ -1,58 +1,84 @@
-// Lays out and draws one frame of a run: the stage, and the panels and bars around it.
+// The layout of a run as a value: the rectangle of each region, and the plan of what is in it. Drawing (run_frame.h)
+// and commands read it, and neither changes it.
 #pragma once
 
 #include <optional>
-#include <vector>
+#include <variant>
 
-#include "app/framework/action.h"
-#include "app/framework/ui/screen.h"
+#include "app/framework/ui/notice_card.h"
 #include "app/framework/ui/style.h"
-#include "app/play/panel_data/panel_data.h"
+#include "app/play/commands/step_commands.h"
 #include "app/play/ui/lesson/hands_dialog.h"
 #include "app/play/ui/lesson/lesson_card.h"
-#include "app/play/ui/responsive_layout.h"
 #include "app/play/ui/shared/run_context.h"
+#include "app/play/ui/side_panel/next_events_list.h"
 #include "app/play/ui/side_panel/side_panel.h"
-#include "app/play/ui/stage/request_box.h"
+#include "app/play/ui/stage/banners.h"
+#include "app/play/ui/stage/comparison_view.h"
+#include "app/play/ui/stage/corner_buttons.h"
+#include "app/play/ui/stage/run_caption.h"
 #include "app/play/ui/stage/stage.h"
+#include "app/play/ui/stage/stage_controls.h"
+#include "app/play/ui/status_bars.h"
 #include "app/play/ui/timeline/branch_strip.h"
-#include "app/play/ui/timeline/overview_bar.h"
-#include "app/play/ui/timeline/timeline_mouse.h"
-#include "render/stage/node_layout.h"
+#include "app/play/ui/timeline/time_bar.h"
+#include "app/play/ui/timeline/timeline_panel.h"
 
 namespace app {
 
-// The state that panels keep between frames, including the layout of the last frame.
-struct FrameMemory {
-    PanelDataCache panel_data;
-    SidePanelMemory side;
-    TimelineState timeline;
-    render::PaintCache<OverviewKey> overview;
-    render::ScenePainter stage_painter;
-    BranchStrip branches;
-    HandsDialog hands_dialog;
-    LessonCard lesson_card;
-    render::Camera camera;
-    render::LayoutCache node_positions; // on the stage
-    render::LayoutCache compared_node_positions;
-    StageGesture gesture;                  // on the stage
-    history::Identity run;                 // the run that `gesture` belongs to
-    ValueChip value;                       // of the request box
-    bool is_animating = false;             // the next frame differs even without input
-    render::Scene stage;                   // as last painted, laid out at the origin
-    render::Point stage_corner;            // the screen position of `stage`
-    std::optional<Region> focused_region;  // the region that has the keyboard focus
-    TabSet tabs = TabSet::all();           // of the side panel
-    bool panel_collapsible = false;        // see ResponsiveLayout
-    bool panel_and_request_box_fit = true; // see ResponsiveLayout
-    bool shows_log_table = false;          // the logs are in a table instead of beside the nodes
-    bool card_hides_panel = false;         // see ViewState
-    bool card_fills_stage = false;         // see ViewState
-    bool offers_next_item = false;         // a button on the stage leads to the next item of the course
-    render::Rect card_rect;                // the screen rectangle of the lesson card's strip; empty without a lesson
+template <class Plan>
+struct Placed {
+    Plan plan;
+    render::Rect rect = {}; // in the window, in pixels
 };
 
-// See Screen::draw().
-ScreenLayout draw_run(const Style& style, const RunContext& context, FrameMemory& memory, Actions& actions);
+// The region of the lesson card. A show of hands takes the card's place.
+struct LessonRegionPlan {
+    float height = 0;
+    bool is_beside_stage = false; // instead of below it
+    LessonCardPlan card;
+    std::optional<HandsDialog::Plan> hands = {};
+};
+
+// The stage of one branch, with what lies on it and below its nodes.
+struct SingleStagePlan {
+    StagePlan stage;
+    std::optional<CornerButtonPlan> corner_button = {};
+    StageControlsPlan controls = {};
+    RunCaptionPlan caption = {};
+};
+
+// The regions are listed from top to bottom. One that is nullopt is not shown.
+struct RunLayout {
+    std::optional<Placed<KeyboardHintPlan>> keyboard_hint;
+    std::optional<Placed<ManualModeBarPlan>> manual_mode_bar;
+    std::optional<Placed<KeyDisplayPlan>> key_display;
+    std::optional<Placed<ScenarioHintPlan>> scenario_hint;
+
+    // The rectangle leaves out the table of logs if that lies above the side panel (StagePlan::log_panel).
+    Placed<std::variant<SingleStagePlan, ComparisonPlan>> stage;
+    std::optional<Placed<NextEventsPlan>> next_events; // of manual mode
+    std::optional<Placed<SidePanelPlan>> side_panel;
+
+    std::optional<Placed<BranchStripPlan>> branches;
+    std::optional<Placed<TimelinePlan>> timeline;
+    std::optional<Placed<LessonRegionPlan>> lesson_card;
+    std::optional<Placed<TimeBarPlan>> time_bar;
+
+    PanelPlacement panels;
+    LessonFocus focus; // RunContent::focus, without the panels that do not fit
+    std::optional<ManualMode> manual_mode;
+    NoticeContent notice;
+};
+
+// These only save time: the layout is the same with empty caches.
+struct LayoutCaches {
+    LessonCard lesson_card;
+    render::LayoutCache node_positions;
+};
+
+// Computes the layout for a window of the size in `content.window`. It measures texts with Dear ImGui, which must have
+// the fonts and the sizes of `style` (set_style), but it needs no frame.
+RunLayout lay_out_run(const Style& style, const RunContent& content, LayoutCaches& caches);
 
 } // namespace app

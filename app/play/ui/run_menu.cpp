@@ -92,8 +92,8 @@ void run_menu_items(const Style& style, const RunContext& context, std::span<con
         faults_menu_items(style, context, actions);
     branch_submenus(style, context, actions);
     // The side panel has no tab bar while it is collapsed, or while a lesson is in control.
-    if (context.view_state.panel_collapsed || !context.policy.arranges_panels) {
-        submenu_of_rows(style, style.imgui_label("menu.panels", "panels"), tab_rows(style, context.view_state.tabs),
+    if (context.panels.is_collapsed || !context.policy.arranges_panels) {
+        submenu_of_rows(style, style.imgui_label("menu.panels", "panels"), tab_rows(style, context.panels.tabs),
                         actions);
     }
     const sim::Config& config = context.session.run().config();

@@ -80,7 +80,7 @@ std::string RunScreen::place() const {
 
 void RunScreen::enter() {
     static_cast<RunView&>(view_state_) = kept_view_;
-    app::apply(view_state_, kept_range_);
+    change_view(kept_range_);
     play_state(workspace()).autosave.refresh_earlier(document_.session());
     sync_view();
 }
@@ -231,10 +231,39 @@ void RunScreen::tick(const Style& style, double seconds) {
         !session.playing() && session.step() == nullptr && session.settled() && !ImGui::IsAnyMouseDown();
     if (is_at_rest && !session.undo_history().can_undo()) paused_at_ = session.now();
     view_state_.seeking_for = session.progress() ? view_state_.seeking_for + seconds : 0;
+}
 
-    // The style's catalog is outdated if a lesson has just moved on to a cluster with other names.
-    update_panel_data(style.touch_size > 0 ? named_language().touch_catalog : catalog());
-    dismiss_outdated_refusal();
+void RunScreen::prepare_frame(const Style& style, const WindowContext& window) {
+    requests_ = std::exchange(view_state_.requests, {});
+    if (overlays_.dialog == Dialog::ShowOfHands) {
+        if (lesson() != nullptr && lesson()->is_asking()) {
+            memory_.hands_dialog.count_for(lesson()->content());
+        } else {
+            overlays_.dialog = Dialog::None;
+        }
+    }
+    update_focus(style, window.seconds);
+    update_panel_data(style.catalog);
+    layout_ = lay_out_run(style, content(window), memory_.layout_caches);
+    // A request to open the side panel ends once the panel has space of its own.
+    if (!layout_.panels.is_collapsed) change_view(ClosePanel{});
+    if (const std::optional<Tab> tab = layout_.panels.open_tab(view_state_.tab))
+        add_tab_data(data_, *tab, data_cache_, document_.session(), view_state_, style.catalog, settings().language);
+    if (is_refusal_outdated()) {
+        overlays_.notice.reset();
+        layout_ = lay_out_run(style, content(window), memory_.layout_caches);
+    }
+}
+
+// Takes over what the lesson asks for, and moves the camera toward it. The user's zoom takes precedence.
+void RunScreen::update_focus(const Style& style, double seconds) {
+    const render::Camera previous = focus_.camera;
+    focus_ = lesson() == nullptr ? LessonFocus{} : focus_of(*lesson(), document_.session().world());
+    if (view_state_.zoomed_node) {
+        const raft::NodeSet nodes{*view_state_.zoomed_node};
+        focus_.camera = {.from = nodes, .to = nodes, .progress = 1};
+    }
+    if (!style.reduced_motion) focus_.camera = advance_camera(previous, focus_.camera.to, seconds);
 }
 
 // Updates the view after a change to the run, and dismisses a notice whose button has lost its meaning.
@@ -249,13 +278,13 @@ void RunScreen::sync_view() {
 }
 
 // A notice that says why a command is unavailable disappears when that reason no longer holds.
-void RunScreen::dismiss_outdated_refusal() {
-    std::optional<Notice>& notice = overlays_.notice;
-    if (!notice || !notice->refused) return;
+bool RunScreen::is_refusal_outdated() const {
+    const std::optional<Notice>& notice = overlays_.notice;
+    if (!notice || !notice->refused) return false;
     const Session& session = document_.session();
-    const CommandState state{session, session.world(), view_state_, overlays_, lesson(), data_.why, {}, notice->digit};
-    const Notice current_reason = outcome_of(*notice->refused, state).why_not.value_or(Notice{});
-    if (current_reason.key != notice->key) notice.reset();
+    CommandState state{session, session.world(), view_state_, overlays_, lesson(), data_.why, {}, notice->digit};
+    state.panels = layout_.panels;
+    return outcome_of(*notice->refused, state).why_not.value_or(Notice{}).key != notice->key;
 }
 
 void RunScreen::update_panel_data(const render::Catalog& texts) {
@@ -267,15 +296,15 @@ void RunScreen::update_panel_data(const render::Catalog& texts) {
     if (memory_.timeline.run != session.run().identity(0)) memory_.timeline = {.run = session.run().identity(0)};
     const Caption* caption = document_.policy().has_captions ? &update_caption(texts) : nullptr;
     data_ =
-        panel_data(memory_.panel_data, session, view_state_,
+        panel_data(data_cache_, session, view_state_,
                    {memory_.side.events.load_range(), memory_.timeline.hovered, caption}, texts, settings().language);
     if (document_.policy().run_beside != nullptr && !view_state_.is_why_revealed()) {
-        data_.comparison = &compare_in_lesson(memory_.panel_data.comparison, session, *lesson(), settings().language);
+        data_.comparison = &compare_in_lesson(data_cache_.comparison, session, *lesson(), settings().language);
     }
     if (view_state_.shows_variables) {
         const sim::Time start =
             document_.policy().controls_time ? session.start_of_last_step() : lesson()->compiled_step().start;
-        data_.variables_before_step = memory_.panel_data.variables.at(session, std::min(start, session.now()));
+        data_.variables_before_step = data_cache_.variables.at(session, std::min(start, session.now()));
     }
     update_message_card(texts);
 }
@@ -283,7 +312,7 @@ void RunScreen::update_panel_data(const render::Catalog& texts) {
 // The user's message takes precedence over the lesson's. Its card closes if the current branch does not have it.
 void RunScreen::update_message_card(const render::Catalog& texts) {
     const Session& session = document_.session();
-    MessageData& message = memory_.panel_data.message;
+    MessageData& message = data_cache_.message;
     const auto card_of = [&](sim::MessageId id) {
         return message.update(session.run(), session.position().branch, session.world(), id, texts);
     };
@@ -294,9 +323,9 @@ void RunScreen::update_message_card(const render::Catalog& texts) {
             data_.comparison = nullptr; // two stages leave no space for the card
             return;
         }
-        app::apply(view_state_, OpenMessage{});
+        change_view(OpenMessage{});
     }
-    data_.message_card = card_of(lesson() == nullptr ? 0 : focus_of(*lesson(), session.world()).message);
+    data_.message_card = card_of(focus_.message);
 }
 
 const Caption& RunScreen::update_caption(const render::Catalog& texts) {
@@ -305,24 +334,25 @@ const Caption& RunScreen::update_caption(const render::Catalog& texts) {
     Playback playback = session.playing() ? Playback::Playing : Playback::Paused;
     if (session.step() != nullptr) playback = Playback::Stepping;
     const bool is_slowed = slows_for_stops(session.speed(), slow_motion(), document_.speed_factor());
-    return memory_.panel_data.captions.update({.run = session.run(),
-                                               .branch = session.position().branch,
-                                               .world = session.world(),
-                                               .playback = playback,
-                                               .interval = stop_interval(),
-                                               .speed = speed(),
-                                               .has_time_for_each_stop = is_slowed,
-                                               .language = settings().language,
-                                               .every_message = view_state_.minor_events},
-                                              texts);
+    return data_cache_.captions.update({.run = session.run(),
+                                        .branch = session.position().branch,
+                                        .world = session.world(),
+                                        .playback = playback,
+                                        .interval = stop_interval(),
+                                        .speed = speed(),
+                                        .has_time_for_each_stop = is_slowed,
+                                        .language = settings().language,
+                                        .every_message = view_state_.minor_events},
+                                       texts);
 }
 
-RunContext RunScreen::context(const WindowContext& window) const {
+RunContent RunScreen::content(const WindowContext& window) const {
     return {.window = window,
             .session = document_.session(),
             .world = document_.session().world(),
             .view_state = view_state_,
             .data = data_,
+            .focus = focus_,
             .scenario_hint = scenario_hint(),
             .earlier_runs = play_state(workspace()).autosave.earlier(),
             .speed = clamp_speed(speed()), // between two close stops, the true number would not fit its button
@@ -332,24 +362,13 @@ RunContext RunScreen::context(const WindowContext& window) const {
             .lesson = lesson(),
             .card_languages = lesson_languages(),
             .seconds_to_answer = lesson() == nullptr ? std::numeric_limits<double>::infinity()
-                                                     : lesson()->seconds_to_answer(lesson_options())};
+                                                     : lesson()->seconds_to_answer(lesson_options()),
+            .has_second_round = memory_.hands_dialog.has_second_round(),
+            .makes_way_for_notice = memory_.makes_way_for_notice};
 }
 
 ScreenLayout RunScreen::draw(const Style& style, const WindowContext& window, Actions& actions) {
-    const ScreenLayout layout = draw_run(style, context(window), memory_, actions);
-    view_state_.menu_requested = false;
-    data_outdated_ = memory_.tabs != view_state_.tabs || memory_.panel_collapsible != view_state_.panel_collapsed;
-    view_state_.tabs = memory_.tabs;
-    view_state_.panel_collapsed = memory_.panel_collapsible;
-    if (!view_state_.panel_collapsed) view_state_.panel_revealed = false;
-    view_state_.panel_and_request_box_fit = memory_.panel_and_request_box_fit;
-    view_state_.shows_log_table = memory_.shows_log_table;
-    view_state_.card_hides_panel = memory_.card_hides_panel;
-    view_state_.card_fills_stage = memory_.card_fills_stage;
-    view_state_.drawing = memory_.gesture.active() || memory_.value.is_dragged;
-    view_state_.focus_request_box = false;
-    view_state_.focus = ViewState::Focus::Unchanged;
-    return layout;
+    return draw_run(style, context(window), layout_, memory_, actions);
 }
 
 // Sends the requests that have waited for a leader. Those that still lack one keep waiting.
@@ -367,6 +386,13 @@ void RunScreen::send_held_requests() {
     }
 }
 
+// The next step of a lesson has another subject.
+void RunScreen::clear_view_for_step() {
+    change_view(Select{});
+    change_view(OpenMessage{});
+    if (view_state_.is_why_revealed()) change_view(ClosePanel{});
+}
+
 // Advances the lesson by real time.
 void RunScreen::advance_lesson(double seconds) {
     if (lesson() == nullptr) return;
@@ -374,9 +400,7 @@ void RunScreen::advance_lesson(double seconds) {
     const bool was_asking = lesson()->is_asking();
     document_.tick_lesson(frozen() ? 0 : seconds, lesson_options());
     if (lesson()->step() != step) {
-        app::apply(view_state_, Select{});
-        app::apply(view_state_, OpenMessage{});
-        if (view_state_.is_why_revealed()) app::apply(view_state_, ClosePanel{});
+        clear_view_for_step();
         save_progress();
     }
     if (lesson()->is_asking() != was_asking) focus_question();
@@ -390,7 +414,7 @@ bool RunScreen::frozen() const {
 
 // A question appeared or disappeared: move the keyboard focus to the card.
 void RunScreen::focus_question() {
-    if (view_state_.keyboard_focus) view_state_.focus = ViewState::Focus::Card;
+    if (view_state_.keyboard_focus) view_state_.requests.focus = FrameRequests::Focus::Card;
 }
 
 bool RunScreen::is_working() const {
@@ -402,8 +426,8 @@ bool RunScreen::is_working() const {
 double RunScreen::seconds_until_change() const {
     const Session& session = document_.session();
     const bool plays = session.is_moving() && !(session.playing() && frozen());
-    const bool changing = data_outdated_ || plays || !session.settled() || data_.trials_running ||
-                          is_comparison_pending(data_) || memory_.camera.progress < 1 || memory_.is_animating;
+    const bool changing =
+        plays || !session.settled() || data_.trials_running || is_comparison_pending(data_) || is_animating();
     if (changing) return 0;
     if (frozen() || lesson() == nullptr) return Screen::seconds_until_change();
     const double answer_seconds = lesson()->seconds_to_answer(lesson_options());
@@ -514,12 +538,7 @@ void RunScreen::handle(const CreateSituation& action) {
 
 void RunScreen::handle(const LessonAction& action) {
     last_lesson_ = {document_.origin().file, lesson()->step()};
-    // The next step has another subject, so clear the selection, unless the user is taking over.
-    if (!std::holds_alternative<TakeOver>(action)) {
-        app::apply(view_state_, Select{});
-        app::apply(view_state_, OpenMessage{});
-        if (view_state_.is_why_revealed()) app::apply(view_state_, ClosePanel{});
-    }
+    if (!std::holds_alternative<TakeOver>(action)) clear_view_for_step();
     if (overlays_.notice && overlays_.notice->key == kLessonResumedKey)
         overlays_.notice.reset(); // it referred to the previous step
     const bool was_asking = lesson()->is_asking();

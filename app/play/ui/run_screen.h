@@ -4,7 +4,7 @@
 #include "app/play/files/document.h"
 #include "app/play/files/open_document.h"
 #include "app/play/ui/play_state.h"
-#include "app/play/ui/run_layout.h"
+#include "app/play/ui/run_frame.h"
 #include "app/play/ui/run_menu.h"
 
 namespace app {
@@ -33,6 +33,8 @@ class RunScreen final : public Screen {
     void idle(double seconds) override;
     bool is_working() const override;
     double seconds_until_change() const override;
+    // Computes what the frame shows, and its layout. Call after tick(), and before the keys are read.
+    void prepare_frame(const Style& style, const WindowContext& window);
     ScreenLayout draw(const Style& style, const WindowContext& window, Actions& actions) override;
     void menu_items(const Style& style, const WindowContext& window, Actions& actions) const override {
         run_menu_items(style, context(window), offered_commands(workspace(), "play"), actions);
@@ -47,11 +49,17 @@ class RunScreen final : public Screen {
     LectureStep current_step() const override;
     float fraction_done() const override;
 
-    RunContext context(const WindowContext& window) const;
+    RunContent content(const WindowContext& window) const;
+    RunContext context(const WindowContext& window) const { return {content(window), layout_.panels, requests_}; }
     Document& document() { return document_; }
     const LessonPlayer* lesson() const { return document_.lesson(); }
     const FrameMemory& memory() const { return memory_; }
     const PanelData& data() const { return data_; }
+    const RunLayout& layout() const { return layout_; }
+    const render::Camera& camera() const { return focus_.camera; }
+    const PanelDataCache& data_cache() const { return data_cache_; }
+    // Returns whether the camera moves, or a click waits to become a double click.
+    bool is_animating() const { return focus_.camera.progress < 1 || memory_.gesture.has_pending_click(); }
     std::string name() const; // the title without the dot that marks unsaved changes
     std::string spoken_focus() const;
     // Returns whether this is a run without a lesson that is as it was opened.
@@ -77,7 +85,10 @@ class RunScreen final : public Screen {
     bool frozen() const;
     void clear_view_before(const SessionAction& action);
     void sync_view();
-    void dismiss_outdated_refusal();
+    void change_view(const ViewAction& action) { app::apply(view_state_, action, layout_.panels); }
+    void clear_view_for_step();
+    bool is_refusal_outdated() const;
+    void update_focus(const Style& style, double seconds);
     void update_panel_data(const render::Catalog& texts);
     void update_message_card(const render::Catalog& texts);
     void advance_lesson(double seconds);
@@ -99,8 +110,12 @@ class RunScreen final : public Screen {
         std::size_t step = 0;
     } last_lesson_; // where the user left the lesson to explore its cluster
     FrameMemory memory_;
-    PanelData data_;             // for the newest frame
-    bool data_outdated_ = false; // the side panel's tabs have changed since data_ was computed
+    PanelDataCache data_cache_;
+    // These four belong to the newest frame.
+    LessonFocus focus_;
+    PanelData data_;
+    RunLayout layout_;
+    FrameRequests requests_;
     // These keep the view of this run while another screen is shown.
     RunView kept_view_;
     ShowTimeRange kept_range_;

@@ -231,7 +231,7 @@ TEST(Phone, last_step_hides_the_timeline_and_fits_the_explore_button) {
             while (ui.program().lesson()->phase() != app::LessonPlayer::Phase::Finished)
                 ui.apply(app::ContinueLesson{});
             EXPECT_EQ(app_tests::window_of("###timeline"), nullptr) << describe_size(size);
-            const render::Rect card = ui.program().memory().card_rect;
+            const render::Rect card = ui.run().layout().lesson_card.value().rect;
             const auto explore = ui.rect_of("lesson_explore");
             const auto back = ui.rect_of("lesson_back");
             ASSERT_TRUE(explore && back) << describe_size(size);

@@ -86,16 +86,17 @@ void HandsDialog::draw_bar(const Style& style, std::size_t round, std::size_t ch
     text_colored(total == 0 ? "" : std::to_string(std::lround(100 * share)) + " %", style.theme.text);
 }
 
-HandsDialog::Plan HandsDialog::plan(const Style& style, const RunContext& context, const CardSpace& space,
+void HandsDialog::count_for(const lesson::Step& step) {
+    const std::string question = step.id + std::string(step.question->text.in({}));
+    if (question_ == question && hands_[0].size() == step.question->choices.size()) return;
+    question_ = question;
+    hands_.fill(std::vector<int>(step.question->choices.size()));
+    has_second_round_ = false;
+}
+
+HandsDialog::Plan HandsDialog::plan(const Style& style, const RunContent& context, const CardSpace& space,
                                     const LessonCardPlan& card) {
     const CardBody body = body_of(*context.lesson, style.catalog, context.card_languages);
-    const std::string question =
-        context.lesson->content().id + std::string(context.lesson->content().question->text.in({}));
-    if (question_ != question || hands_[0].size() != body.choices.size()) {
-        question_ = question;
-        hands_.fill(std::vector<int>(body.choices.size()));
-        has_second_round_ = false;
-    }
     const float gap = std::round(style.em * kHandsGap);
     const float inner_width = card.text.width;
     Plan result{.width = inner_width + ImGui::GetStyle().ScrollbarSize,
@@ -117,7 +118,8 @@ HandsDialog::Plan HandsDialog::plan(const Style& style, const RunContext& contex
             std::max(result.label_height,
                      wrapped_height(choice, result.column_width - std::round(style.em * kColumnGap)) + gap / 2);
     }
-    result.row_height = result.label_height + ImGui::GetFrameHeightWithSpacing() * (has_second_round_ ? 2.0F : 1.0F);
+    result.row_height =
+        result.label_height + ImGui::GetFrameHeightWithSpacing() * (context.has_second_round ? 2.0F : 1.0F);
     const std::size_t rows = (body.choices.size() + result.columns - 1) / result.columns;
     const float height =
         result.question_height + static_cast<float>(rows) * result.row_height + ImGui::GetFrameHeight() + 3 * gap;

@@ -28,9 +28,12 @@ class HandsDialog {
         float row_height = 0; // of a choice with its bars
     };
 
-    // The lesson must be asking. The counts stay until the dialog is planned for another question.
-    // The question has the size and the width that it has in the `card`.
-    Plan plan(const Style& style, const RunContext& context, const CardSpace& space, const LessonCardPlan& card);
+    // Call before each frame in which the dialog is open. The counts stay until this is another step's question.
+    void count_for(const lesson::Step& step);
+    bool has_second_round() const { return has_second_round_; }
+
+    // The lesson must be asking. The question has the size and the width that it has in the `card`.
+    static Plan plan(const Style& style, const RunContent& context, const CardSpace& space, const LessonCardPlan& card);
     // Fills the current ImGui window, which must have the planned size.
     void show(const Style& style, const RunContext& context, const Plan& plan, Actions& actions);
     // Returns the actions that close the dialog and go on with the choice of the class. After a tie, it has no choice.

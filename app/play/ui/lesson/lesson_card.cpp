@@ -131,7 +131,7 @@ ChoiceLayout layout_choices(const Style& style, const CardBody& body, float size
 }
 
 // Computes the positions of all parts from top to bottom. Without `text_height`, the card has only the row of buttons.
-LessonCardPlan layout_card(const Style& style, const RunContext& context, float window_width,
+LessonCardPlan layout_card(const Style& style, const RunContent& context, float window_width,
                            std::optional<float> text_height) {
     const float em = style.em;
     const float width = card_width(style, window_width);
@@ -402,14 +402,14 @@ void draw_body(const Style& style, const CardBody& body, float size, float width
 
 } // namespace
 
-SymbolScope card_symbols(const Style& style, const RunContext& context) {
+SymbolScope card_symbols(const Style& style, const RunContent& context) {
     if (!context.lesson->lesson().lesson.has_symbols) return {style, 0};
     if (context.lesson->compiled_step().hidden.contains("roles")) return {style, context.world.node_count()};
     return {style, context.world};
 }
 
 // Finds the largest text size at which the longest step fits, and caches it in `measurement_` with that step's height.
-void LessonCard::measure(const Style& style, const RunContext& context, const CardSpace& space) {
+void LessonCard::measure(const Style& style, const RunContent& context, const CardSpace& space) {
     const CardLanguages& languages = context.card_languages;
     const bool up_to_date = measurement_.em == style.em && measurement_.presenting == style.presenting &&
                             measurement_.space == space && measurement_.languages == languages;
@@ -458,7 +458,7 @@ float LessonCard::fitting_text_size(const Style& style, const CardBody& body, fl
     return measurement_.text_size;
 }
 
-LessonCardPlan LessonCard::plan(const Style& style, const RunContext& context, const CardSpace& space) {
+LessonCardPlan LessonCard::plan(const Style& style, const RunContent& context, const CardSpace& space) {
     if (context.lesson->taken_over()) return layout_card(style, context, space.width, std::nullopt);
     measure(style, context, space);
     const SymbolScope symbols = card_symbols(style, context);

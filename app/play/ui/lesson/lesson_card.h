@@ -37,7 +37,7 @@ struct CardSpace {
 // buttons move.
 class LessonCard {
   public:
-    LessonCardPlan plan(const Style& style, const RunContext& context, const CardSpace& space);
+    LessonCardPlan plan(const Style& style, const RunContent& context, const CardSpace& space);
 
   private:
     struct Measurement {
@@ -49,13 +49,13 @@ class LessonCard {
         float body_height = 0; // of the longest step, in pixels
     };
     float fitting_text_size(const Style& style, const CardBody& body, float width, float reserved_height) const;
-    void measure(const Style& style, const RunContext& context, const CardSpace& space);
+    void measure(const Style& style, const RunContent& context, const CardSpace& space);
 
     Measurement measurement_;
 };
 
 // Chooses how the card's text shows nodes: as plain text, as symbols without roles, or as symbols with their roles.
-SymbolScope card_symbols(const Style& style, const RunContext& context);
+SymbolScope card_symbols(const Style& style, const RunContent& context);
 
 // Fills the current ImGui window, which must have the planned size. If `focus` is true, the first choice or the Next
 // button gets the keyboard focus.

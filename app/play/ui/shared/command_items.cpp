@@ -12,6 +12,7 @@ CommandState command_state(const RunContext& context) {
             .view_state = context.view_state,
             .overlays = context.window.overlays,
             .has_lesson = context.lesson != nullptr,
+            .panels = context.panels,
             .message = context.data.message};
 }
 
@@ -38,8 +39,8 @@ void log_view_items(const Style& style, const CommandState& state, Actions& acti
         command_item(style, state, command, actions, {.checked = is_on});
         mark_item_on(is_on);
     };
-    item(Command::LogTable, state.view_state.shows_log_table);
-    item(Command::Variables, state.view_state.shows_log_table && state.view_state.shows_variables);
+    item(Command::LogTable, state.panels.has_log_table);
+    item(Command::Variables, state.panels.has_log_table && state.view_state.shows_variables);
 }
 
 void input_item(const Style& style, const std::string& label, const sim::World& world, const sim::Input& input,

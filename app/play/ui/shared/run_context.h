@@ -6,6 +6,7 @@
 
 #include "app/framework/ui/window_context.h"
 #include "app/play/files/autosave.h"
+#include "app/play/lesson/lesson_focus.h"
 #include "app/play/lesson/lesson_player.h"
 #include "app/play/lesson/lesson_text.h"
 #include "app/play/lesson/run_policy.h"
@@ -15,12 +16,14 @@
 
 namespace app {
 
-struct RunContext {
+// What is to be shown. The layout is computed from this.
+struct RunContent {
     const WindowContext& window;
     const Session& session;
     const sim::World& world; // at the session's current time
     const ViewState& view_state;
     const PanelData& data;
+    const LessonFocus& focus; // the parts that the lesson asks for, or all without one; the layout may leave some out
     std::string_view scenario_hint;           // may be empty
     std::span<const EarlierRun> earlier_runs; // for the menu
     double speed = 0; // the current playback speed; the session holds the speed that the user selected
@@ -31,6 +34,13 @@ struct RunContext {
     const LessonPlayer* lesson = nullptr; // null unless a lesson is open
     CardLanguages card_languages;         // of the lesson
     double seconds_to_answer = 0;         // until an unanswered question is skipped; infinity if it never is
+    bool has_second_round = false;        // of the show of hands
+    bool makes_way_for_notice = false;    // see NoticePlacement
+};
+
+struct RunContext : RunContent {
+    const PanelPlacement& panels;
+    FrameRequests requests;
 };
 
 } // namespace app

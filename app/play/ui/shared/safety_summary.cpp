@@ -49,7 +49,7 @@ void safety_summary(const Style& style, const RunContext& context, ImVec2 size, 
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     draw_wrapped({corner.x, corner.y + (size.y - wrapped_height(text, size.x)) / 2}, size.x, text,
                  color_of(style, has_events ? status : Unknown));
-    const bool is_clickable = status == Violated && context.view_state.tabs.contains(Tab::Safety);
+    const bool is_clickable = status == Violated && context.panels.tabs.contains(Tab::Safety);
     if (!is_clickable) {
         ImGui::Dummy(size);
         return;

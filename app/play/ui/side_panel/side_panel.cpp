@@ -33,7 +33,6 @@ void node_tab(const Style& style, const RunContext& context, bool highlighted, A
     }
 }
 
-// After a tab switch, the new tab's data is available only in the next frame.
 void draw_tab_content(const Style& style, const RunContext& context, Tab tab, SidePanelMemory& memory, bool highlighted,
                       bool is_on_card, Actions& actions) {
     switch (tab) {
@@ -64,12 +63,12 @@ void close_panel_button(const Style& style, const SidePanelPlan& plan, Actions& 
     item_tooltip(style, style.text("panel.close"));
 }
 
-bool shows_safety_summary(const RunContext& context, const SidePanelPlan& plan) {
+bool shows_safety_summary(const RunContent& context, const SidePanelPlan& plan) {
     // The Safety tab shows everything that the summary does.
     if (plan.current_tab == Tab::Safety) return false;
     if (context.session.history().verdict(context.session.now()).is_broken()) return true;
     // On a phone the summary would take the space of an event.
-    const bool is_phone = plan.width >= ImGui::GetIO().DisplaySize.x;
+    const bool is_phone = plan.width >= context.window.size.x;
     const bool has_opened_safety_tab = context.window.settings.tabs.contains(Tab::Safety);
     return has_opened_safety_tab && !is_phone;
 }
@@ -82,19 +81,17 @@ float side_panel_width(const Style& style, float window_width, bool has_log_tabl
     return std::round(std::clamp(window_width * 0.294F, style.em * 21, style.em * 34));
 }
 
-SidePanelPlan plan_side_panel(const Style& style, TabSet tabs, const RunContext& context, float width,
-                              bool only_content) {
-    const ViewState& view_state = context.view_state;
+SidePanelPlan plan_side_panel(const Style& style, TabSet tabs, const RunContent& context, float width,
+                              const PanelPlacement& panels) {
     const float em = style.em;
     SidePanelPlan plan{.tabs = tabs,
-                       .current_tab = tabs.or_first(view_state.tab),
+                       .current_tab = tabs.or_first(context.view_state.tab),
                        .width = width,
                        .margin = std::round(em * 1.1F),
                        .tabs_top = std::round(em * 0.25F)};
-    if (only_content) return plan;
+    if (!context.policy.arranges_panels && !panels.is_revealed) return plan;
     plan.tabs_height = std::max(std::round(em * 2.5F), style.touch_size);
-    if (view_state.panel_collapsed && view_state.panel_revealed)
-        plan.close_button_width = std::max(std::round(em * 2), style.touch_size);
+    if (panels.is_revealed) plan.close_button_width = std::max(std::round(em * 2), style.touch_size);
     if (shows_safety_summary(context, plan)) plan.footer_height = plan.tabs_height;
     return plan;
 }

@@ -28,9 +28,9 @@ struct SidePanelPlan {
 float side_panel_width(const Style& style, float window_width, bool has_log_table = false);
 
 // `tabs` must not be empty. If the selected tab is not among them, another one is shown. `width` is the width of the
-// panel. `only_content` omits the tab bar and the summary.
-SidePanelPlan plan_side_panel(const Style& style, TabSet tabs, const RunContext& context, float width,
-                              bool only_content);
+// panel.
+SidePanelPlan plan_side_panel(const Style& style, TabSet tabs, const RunContent& context, float width,
+                              const PanelPlacement& panels);
 
 // State of the tabs that is kept between frames.
 struct SidePanelMemory {

@@ -48,7 +48,7 @@ void scenario_hint(const Style& style, const ScenarioHintPlan& plan, Actions& ac
     ImGui::PopStyleColor();
 }
 
-float unusual_settings_line(const Style& style, const std::vector<std::string>& settings, float width) {
+void unusual_settings_line(const Style& style, const std::vector<std::string>& settings, float width) {
     const TextStyle text_style(style, kSmall);
     const std::string all = raft::join(settings, " · ");
     // The line names as many settings as fit, and at least one.
@@ -62,6 +62,10 @@ float unusual_settings_line(const Style& style, const std::vector<std::string>& 
         text_colored(line, style.theme.muted_text);
         if (line != all) item_tooltip(style, all);
     }
+}
+
+float unusual_settings_height(const Style& style) {
+    const TextStyle text_style(style, kSmall);
     return ImGui::GetTextLineHeight();
 }
 

@@ -21,7 +21,7 @@ ScenarioHintPlan plan_scenario_hint(const Style& style, std::string_view text, f
 void scenario_hint(const Style& style, const ScenarioHintPlan& plan, Actions& actions);
 
 // Draws a line at the top of the current window with the settings that differ from the defaults, such as message loss.
-// Returns the height to keep free above the nodes, whether or not there are any.
-float unusual_settings_line(const Style& style, const std::vector<std::string>& settings, float width);
+void unusual_settings_line(const Style& style, const std::vector<std::string>& settings, float width);
+float unusual_settings_height(const Style& style);
 
 } // namespace app

@@ -161,9 +161,7 @@ void draw_comparison_borders(const Style& style, const ComparisonPlan& plan, ImV
     draw_list.AddRectFilled(other_corner, end, border);
 }
 
-} // namespace
-
-ComparisonPlan plan_comparison(const Style& style, const Comparison& comparison, ImVec2 size) {
+ComparisonPlan plan_headers_and_table(const Style& style, const Comparison& comparison, ImVec2 size) {
     ComparisonPlan plan{.stacked = size.x < size.y,
                         .header_height = branch_header_height(style),
                         .row_height = std::round(style.em * kComparisonRowHeight)};
@@ -184,14 +182,32 @@ ComparisonPlan plan_comparison(const Style& style, const Comparison& comparison,
     return plan;
 }
 
-render::Scene comparison(const Style& style, const RunContext& context, const LessonFocus& focus,
-                         const ComparisonPlan& plan, ImVec2 size, const StageMemory& memory,
-                         render::LayoutCache& other_layout_cache, Actions& actions) {
+} // namespace
+
+ComparisonPlan plan_comparison(const Style& style, const RunContent& context, const LessonFocus& focus, ImVec2 size,
+                               float top_margin) {
+    ComparisonPlan plan = plan_headers_and_table(style, *context.data.comparison, size);
+    plan.size = {size.x, size.y - top_margin};
+    plan.focus = focus;
+    // On a projector half the picture is too narrow for the clients. Their requests are in the table below.
+    if (style.presenting) {
+        plan.focus.layers.clients = false;
+        plan.focus.layers.client_column = false;
+    }
+    const float height_per_branch = (plan.size.y - plan.table_height()) / (plan.stacked ? 2.0F : 1.0F);
+    const ImVec2 stage_size{plan.stacked ? size.x : std::floor(size.x / 2),
+                            std::max(1.0F, std::floor(height_per_branch - plan.header_height))};
+    plan.stage = plan_stage(style, context, plan.focus, {.size = stage_size});
+    return plan;
+}
+
+render::Scene comparison(const Style& style, const RunContext& context, const ComparisonPlan& plan,
+                         const StageMemory& memory, render::LayoutCache& other_layout_cache, Actions& actions) {
     const Comparison& compared = *context.data.comparison;
     const ImVec2 corner = ImGui::GetCursorScreenPos();
-    const float branch_width = plan.stacked ? size.x : std::floor(size.x / 2);
-    const float height_per_branch = plan.stacked ? (size.y - plan.table_height()) / 2 : size.y - plan.table_height();
-    const ImVec2 stage_size{branch_width, std::max(1.0F, std::floor(height_per_branch - plan.header_height))};
+    const ImVec2 size = plan.size;
+    const ImVec2 stage_size = plan.stage.size;
+    const float branch_width = stage_size.x;
     // The upper left corner of the other branch.
     const ImVec2 other_corner = plan.stacked ? ImVec2{corner.x, corner.y + plan.header_height + stage_size.y}
                                              : ImVec2{corner.x + branch_width, corner.y};
@@ -209,16 +225,10 @@ render::Scene comparison(const Style& style, const RunContext& context, const Le
                   {plan.stacked ? branch_width : branch_width - close_width, plan.header_height}, actions);
     if (can_end) close_button(style, corner, {size.x, plan.header_height}, actions);
 
-    LessonFocus stage_focus = focus;
-    // On a projector half the picture is too narrow for the clients. Their requests are in the table below.
-    if (style.presenting) {
-        stage_focus.layers.clients = false;
-        stage_focus.layers.client_column = false;
-    }
     const float top = corner.y + plan.header_height;
     ImGui::SetCursorScreenPos({corner.x, top});
-    render::Scene scene = stage(style, context, stage_focus, {.size = stage_size}, memory, actions);
-    render::View view = view_of(style, context.view_state, context.session.speed(), stage_focus);
+    render::Scene scene = stage(style, context, plan.focus, plan.stage, memory, actions);
+    render::View view = view_of(style, context.view_state, context.session.speed(), plan.focus);
     view.compared_with = &context.world;
     view.violation = compared.violation.get(*compared.history, context.data.comparison->world, style.catalog);
     clear_foreign_message_highlights(Picture::ComparisonStage, context.view_state, view);

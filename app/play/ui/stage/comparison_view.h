@@ -21,18 +21,22 @@ struct ComparisonPlan {
     float row_height = 0;
     std::size_t visible_rows = 0; // excludes the first row, which says where the branches diverge
     std::size_t omitted_rows = 0;
+    ImVec2 size = {};       // below the top margin
+    LessonFocus focus = {}; // of both stages
+    StagePlan stage = {};   // of the current branch; the other stage has the same size
+
     float table_height() const {
         return row_height * static_cast<float>(1 + visible_rows + (omitted_rows > 0 ? 1 : 0));
     }
 };
 
-// `size` is that of the whole area. Most of it goes to the stages.
-ComparisonPlan plan_comparison(const Style& style, const Comparison& comparison, ImVec2 size);
+// `size` is that of the whole area. Most of it goes to the stages, and `top_margin` stays free for a notice.
+ComparisonPlan plan_comparison(const Style& style, const RunContent& context, const LessonFocus& focus, ImVec2 size,
+                               float top_margin);
 
-// Draws at ImGui's cursor in this size. Returns the scene of the current branch, like stage(); its upper left corner is
-// `plan.header_height` below the cursor.
-render::Scene comparison(const Style& style, const RunContext& context, const LessonFocus& focus,
-                         const ComparisonPlan& plan, ImVec2 size, const StageMemory& memory,
-                         render::LayoutCache& other_layout_cache, Actions& actions);
+// Draws at ImGui's cursor, which must be below the top margin. Returns the scene of the current branch, like stage();
+// its upper left corner is `plan.header_height` below the cursor.
+render::Scene comparison(const Style& style, const RunContext& context, const ComparisonPlan& plan,
+                         const StageMemory& memory, render::LayoutCache& other_layout_cache, Actions& actions);
 
 } // namespace app

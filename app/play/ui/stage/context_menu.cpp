@@ -386,7 +386,7 @@ void target_menu(const Style& style, const RunContext& context, const render::Ta
 
 void context_menu(const Style& style, const RunContext& context, Actions& actions) {
     const ViewState& view_state = context.view_state;
-    if (view_state.menu_requested) ImGui::OpenPopup("###menu");
+    if (context.requests.opens_menu) ImGui::OpenPopup("###menu");
     push_popup_style(style, Popup::Menu);
     const ImVec2 screen = ImGui::GetIO().DisplaySize;
     ImGui::SetNextWindowSizeConstraints({0, 0}, screen);

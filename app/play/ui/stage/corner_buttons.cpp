@@ -79,48 +79,57 @@ void log_scrolling(const Style& style, const render::LogWindow& logs, Actions& a
 
 } // namespace
 
-bool corner_buttons(const Style& style, const RunContext& context, const render::Scene& stage,
-                    const render::StageLayout& layout, Actions& actions) {
-    if (stage.logs.hides_entries()) log_scrolling(style, stage.logs, actions);
-    if (stage.card.replaces_ring) return false;
+std::optional<CornerButtonPlan> plan_corner_button(const Style& style, const RunContent& context,
+                                                   const render::StageLayout& layout) {
+    using Kind = CornerButtonPlan::Kind;
     const float height = ImGui::GetFrameHeight();
     const float left = std::round(0.5F * style.em);
 
     // The zoomed stage has no free corner, but it always needs the button that shows all nodes again.
     if (context.view_state.zoomed_node) {
-        const std::string label = style.imgui_label("menu.look_at_all", "show_all_nodes");
-        const ImVec2 size{button_width(style, label), height};
-        begin_buttons("###zoom_button", {left, layout.ring_area.y, size.x, size.y});
-        if (ImGui::Button(label.c_str(), size)) actions.emplace_back(ZoomToNode{});
-        ImGui::EndChild();
-        return false;
+        const std::string text(style.text("menu.look_at_all"));
+        return {{Kind::ShowAllNodes, {left, layout.ring_area.y, button_width(style, text), height}, text}};
     }
 
     const bool offers_next = context.is_finished && context.window.next_item != nullptr;
-    if (context.lesson != nullptr || (style.presenting && !offers_next)) return false;
-    // If the title of the next item has no free corner, a shorter button may still have one. If that has none either,
-    // the menu has the same command.
-    const std::string next_title =
-        offers_next ? next_item_text(style, context.window.course, *context.window.next_item) : "";
-    const std::string short_text(style.text(offers_next ? "course.next" : "break.title"));
-    for (const std::string& text : {next_title, short_text}) {
-        if (text.empty()) continue;
-        const ImVec2 size{button_width(style, text), height};
-        std::optional<render::Rect> corner = free_corner(layout, left, size);
-        // A very small stage has no free corner, so the button uses the clients' column until a client appears.
-        const render::Rect column = layout.client_column;
-        const bool is_short_text = text != next_title;
-        if (!corner && is_short_text && context.world.clients.empty())
-            corner = {column.right() - size.x, column.y, size.x, size.y};
-        if (!corner) continue;
-        begin_buttons("###break_button", *corner);
-        if (segment_button(style, text + (offers_next ? "###next_item" : "###break_it"), offers_next))
-            actions.push_back(offers_next ? Action(OpenNextItem{}) : ShowDialog{Dialog::BreakIt});
-        item_tooltip(style, offers_next ? next_title : style.text("help.break_it"));
-        ImGui::EndChild();
-        return offers_next;
+    if (context.lesson != nullptr || (style.presenting && !offers_next)) return std::nullopt;
+    if (offers_next) {
+        const std::string title = next_item_text(style, context.window.course, *context.window.next_item);
+        if (const auto corner = free_corner(layout, left, {button_width(style, title), height}))
+            return {{Kind::NextItem, *corner, title}};
     }
-    return false;
+    // A shorter button may still have a free corner. If it has none either, the menu has the same command.
+    const std::string text(style.text(offers_next ? "course.next" : "break.title"));
+    const ImVec2 size{button_width(style, text), height};
+    std::optional<render::Rect> corner = free_corner(layout, left, size);
+    // On a very small stage, the button uses the clients' column until a client appears.
+    const render::Rect column = layout.client_column;
+    if (!corner && context.world.clients.empty()) corner = {column.right() - size.x, column.y, size.x, size.y};
+    if (!corner) return std::nullopt;
+    return {{offers_next ? Kind::NextItem : Kind::BreakIt, *corner, text}};
+}
+
+void corner_buttons(const Style& style, const RunContext& context, const render::Scene& stage,
+                    const std::optional<CornerButtonPlan>& plan, Actions& actions) {
+    if (stage.logs.hides_entries()) log_scrolling(style, stage.logs, actions);
+    if (!plan) return;
+    begin_buttons("###corner_button", plan->rect);
+    switch (plan->kind) {
+        case CornerButtonPlan::Kind::ShowAllNodes:
+            if (ImGui::Button((plan->text + "###show_all_nodes").c_str(), {plan->rect.width, plan->rect.height}))
+                actions.emplace_back(ZoomToNode{});
+            break;
+        case CornerButtonPlan::Kind::NextItem:
+            if (segment_button(style, plan->text + "###next_item", true)) actions.emplace_back(OpenNextItem{});
+            item_tooltip(style, next_item_text(style, context.window.course, *context.window.next_item));
+            break;
+        case CornerButtonPlan::Kind::BreakIt:
+            if (segment_button(style, plan->text + "###break_it", false))
+                actions.emplace_back(ShowDialog{Dialog::BreakIt});
+            item_tooltip(style, style.text("help.break_it"));
+            break;
+    }
+    ImGui::EndChild();
 }
 
 } // namespace app

@@ -2,6 +2,9 @@
 // scenario, the next item.
 #pragma once
 
+#include <optional>
+#include <string>
+
 #include "app/framework/action.h"
 #include "app/framework/ui/style.h"
 #include "app/play/ui/shared/run_context.h"
@@ -10,9 +13,19 @@
 
 namespace app {
 
-// Call after the stage has been drawn in the current window, with its scene and its layout. Returns whether a button
-// leads to the next item of the course.
-bool corner_buttons(const Style& style, const RunContext& context, const render::Scene& stage,
-                    const render::StageLayout& layout, Actions& actions);
+struct CornerButtonPlan {
+    enum class Kind { ShowAllNodes, NextItem, BreakIt };
+    Kind kind{};
+    render::Rect rect; // relative to the stage's corner
+    std::string text;
+};
+
+// Returns nullopt if the stage needs no such button, or has no space for it.
+std::optional<CornerButtonPlan> plan_corner_button(const Style& style, const RunContent& context,
+                                                   const render::StageLayout& layout);
+
+// Call after the stage has been drawn in the current window.
+void corner_buttons(const Style& style, const RunContext& context, const render::Scene& stage,
+                    const std::optional<CornerButtonPlan>& plan, Actions& actions);
 
 } // namespace app

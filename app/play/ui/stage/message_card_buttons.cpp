@@ -60,7 +60,7 @@ void draw_card_button_row(const Style& style, const RunContext& context, const r
 
 } // namespace
 
-void add_message_card(render::View& view, const RunContext& context) {
+void add_message_card(render::View& view, const RunContent& context) {
     view.message_card = context.data.message_card;
     if (context.data.message == nullptr) return;
     view.visible.log_table = true;

@@ -8,7 +8,7 @@
 namespace app {
 
 // Adds the open message to the view. A card that a lesson has opened gets no space for buttons.
-void add_message_card(render::View& view, const RunContext& context);
+void add_message_card(render::View& view, const RunContent& context);
 
 // `corner` is that of the scene on the screen.
 void message_card_buttons(const Style& style, const RunContext& context, const render::CardAreas& card, ImVec2 corner,

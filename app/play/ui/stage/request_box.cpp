@@ -233,7 +233,7 @@ bool value_field(const Style& style, const RunContext& context, RequestForm& for
     draw.AddText({min.x + indent, min.y + padding_y}, ink, op.data(), op.data() + op.size());
     ImGui::SetCursorScreenPos({min.x + op_width, min.y});
     ImGui::SetNextItemWidth(chip.rect.width - op_width);
-    if (context.view_state.focus_request_box) focus_next_item();
+    if (context.requests.focuses_request_box) focus_next_item();
     ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {std::round(0.3F * em), padding_y});
     ImGui::PushStyleColor(ImGuiCol_FrameBg, to_u32(render::kNone));
     ImGui::PushStyleColor(ImGuiCol_Text, ink);
@@ -399,7 +399,7 @@ float min_request_box_width(const Style& style) {
     return frame_width(style) + 2 * kFrameMargin * style.em;
 }
 
-RequestBoxPlan plan_request_box(const Style& style, const RunContext& context, float width) {
+RequestBoxPlan plan_request_box(const Style& style, const RunContent& context, float width) {
     const float em = style.em;
     RequestBoxPlan plan;
     plan.frame = {std::round(kFrameMargin * em), std::round(em * 0.2F), frame_width(style),

@@ -43,7 +43,7 @@ void draw_held_requests(const Style& style, const sim::World& world, std::span<c
 // Returns the smallest width in which all required parts fit.
 float min_request_box_width(const Style& style);
 
-RequestBoxPlan plan_request_box(const Style& style, const RunContext& context, float width);
+RequestBoxPlan plan_request_box(const Style& style, const RunContent& context, float width);
 
 // Draws at ImGui's cursor.
 void request_box(const Style& style, const RunContext& context, const RequestBoxPlan& plan,

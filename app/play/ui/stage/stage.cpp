@@ -251,11 +251,9 @@ bool draw_card_if_open(const Style& style, const RunContext& context, const Stag
 }
 
 render::View view_of_stage(const Style& style, const RunContext& context, const LessonFocus& focus,
-                           const StageSpace& space, const std::optional<ManualMode>& manual) {
-    render::View view = view_of(style, context.view_state, context.session.speed(), focus);
-    view.violation = context.data.violation;
+                           const StagePlan& plan, const std::optional<ManualMode>& manual) {
+    render::View view = view_for_layout(style, context, focus);
     if (context.data.comparison == nullptr) view.variables_before_step = context.data.variables_before_step;
-    add_message_card(view, context);
     if (context.data.why != nullptr && context.data.why->answer) {
         for (const ReasonText& reason : context.data.why->answer->reasons)
             view.numbered.push_back(reason.target.value_or(render::TimeTarget{}));
@@ -271,8 +269,8 @@ render::View view_of_stage(const Style& style, const RunContext& context, const 
     }
     view.interactive = sim::Capabilities(context.world).accepts_inputs() && context.policy.controls_cluster;
     view.motion = context.session.motion();
-    view.log_panel = {space.size.x, 0, space.log_panel_size.x, space.log_panel_size.y};
-    view.violation_panel = {view.log_panel.x, view.log_panel.bottom(), view.log_panel.width, space.violation_height};
+    view.log_panel = plan.log_panel;
+    view.violation_panel = plan.violation_panel;
     return view;
 }
 
@@ -302,7 +300,7 @@ void draw_stage_popups(const Style& style, const RunContext& context, const Stag
     }
     // The menu opens beside its target, unless it was requested in a list: then it opens there.
     const bool requested_here = under_mouse || view_state.keyboard_focus;
-    if (view_state.menu_requested && requested_here && view_state.menu && view_state.menu->target) {
+    if (context.requests.opens_menu && requested_here && view_state.menu && view_state.menu->target) {
         position_menu(style, stage, keys, *view_state.menu->target);
     }
     context_menu(style, context, actions);
@@ -310,18 +308,34 @@ void draw_stage_popups(const Style& style, const RunContext& context, const Stag
 
 } // namespace
 
-render::Scene stage(const Style& style, const RunContext& context, const LessonFocus& focus, const StageSpace& space,
+render::View view_for_layout(const Style& style, const RunContent& context, const LessonFocus& focus) {
+    render::View view = view_of(style, context.view_state, context.session.speed(), focus);
+    view.violation = context.data.violation;
+    add_message_card(view, context);
+    return view;
+}
+
+StagePlan plan_stage(const Style& style, const RunContent& context, const LessonFocus& focus, const StageSpace& space) {
+    render::View view = view_for_layout(style, context, focus);
+    view.log_panel = {space.size.x, 0, space.log_panel_size.x, space.log_panel_size.y};
+    view.violation_panel = {view.log_panel.x, view.log_panel.bottom(), view.log_panel.width, space.violation_height};
+    const float top = std::min(space.top_margin, space.size.y / 2);
+    return {.size = {space.size.x + space.log_panel_size.x, space.size.y},
+            .log_panel = view.log_panel,
+            .violation_panel = view.violation_panel,
+            .areas = render::stage_areas(view, context.world.node_count(), {0, top, space.size.x, space.size.y - top})};
+}
+
+render::Scene stage(const Style& style, const RunContext& context, const LessonFocus& focus, const StagePlan& plan,
                     const StageMemory& memory, Actions& actions) {
     const ViewState& view_state = context.view_state;
     const sim::World& world = context.world;
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     const auto manual =
         context.policy.controls_cluster ? manual_mode_of(context.session, world, view_state) : std::nullopt;
-    const render::View view = view_of_stage(style, context, focus, space, manual);
-    const float top = std::min(space.top_margin, space.size.y / 2);
-    render::Scene scene =
-        render::stage_scene(world, view, {0, top, space.size.x, space.size.y - top}, memory.layout_cache);
-    const ImVec2 size{space.size.x + space.log_panel_size.x, space.size.y};
+    const render::View view = view_of_stage(style, context, focus, plan, manual);
+    render::Scene scene = render::stage_scene_in(world, view, plan.areas, memory.layout_cache);
+    const ImVec2 size = plan.size;
 
     const ImVec2 at = ImGui::GetIO().MousePos;
     const render::Point mouse{at.x - corner.x, at.y - corner.y};
@@ -356,7 +370,8 @@ render::Scene stage(const Style& style, const RunContext& context, const LessonF
     }
     handle_stage_keys(keys, context, actions);
     message_card_buttons(style, context, scene.card, corner, actions);
-    draw_stage_popups(style, context, StageOnScreen{scene, corner, size, top}, keys, under_mouse, actions);
+    draw_stage_popups(style, context, StageOnScreen{scene, corner, size, plan.areas.whole.y}, keys, under_mouse,
+                      actions);
     return scene;
 }
 

@@ -8,6 +8,7 @@
 #include "app/play/ui/stage/stage_gesture.h"
 #include "render/scene/scene.h"
 #include "render/stage/node_layout.h"
+#include "render/stage/stage_areas.h"
 
 namespace app {
 
@@ -26,8 +27,20 @@ struct StageSpace {
     float violation_height = 0; // of the panel below the table, for the caption of a violation
 };
 
+// All rectangles are relative to the upper left corner of the stage.
+struct StagePlan {
+    ImVec2 size; // including the log panel
+    render::Rect log_panel = {};
+    render::Rect violation_panel = {};
+    render::StageAreas areas = {};
+};
+StagePlan plan_stage(const Style& style, const RunContent& context, const LessonFocus& focus, const StageSpace& space);
+
+// Returns the view with those of its fields that decide how the stage is divided.
+render::View view_for_layout(const Style& style, const RunContent& context, const LessonFocus& focus);
+
 // Draws at ImGui's cursor. Returns the painted scene, with its origin at the upper left corner of the stage.
-render::Scene stage(const Style& style, const RunContext& context, const LessonFocus& focus, const StageSpace& space,
+render::Scene stage(const Style& style, const RunContext& context, const LessonFocus& focus, const StagePlan& plan,
                     const StageMemory& memory, Actions& actions);
 
 } // namespace app

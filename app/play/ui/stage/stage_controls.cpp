@@ -82,7 +82,7 @@ void draw_hints(const Style& style, const Settings& settings, render::Rect area,
 
 } // namespace
 
-StageControlsPlan plan_stage_controls(const Style& style, const RunContext& context, ImVec2 size,
+StageControlsPlan plan_stage_controls(const Style& style, const RunContent& context, ImVec2 size,
                                       bool has_request_box) {
     const sim::World& world = context.world;
     if (!sim::Capabilities(world).accepts_inputs()) return {};

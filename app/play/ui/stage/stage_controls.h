@@ -22,7 +22,7 @@ struct StageControlsPlan {
 };
 
 // `size` is that of the stage together with these controls.
-StageControlsPlan plan_stage_controls(const Style& style, const RunContext& context, ImVec2 size, bool has_request_box);
+StageControlsPlan plan_stage_controls(const Style& style, const RunContent& context, ImVec2 size, bool has_request_box);
 
 // Draws at ImGui's cursor.
 void stage_controls(const Style& style, const RunContext& context, const StageControlsPlan& plan,

@@ -132,7 +132,7 @@ float branch_buttons_height(const Style& style) {
     return std::round(ImGui::GetFrameHeight() + 2 * kButtonMargin * style.em);
 }
 
-std::optional<BranchStripPlan> plan_branch_strip(const Style& style, const RunContext& context,
+std::optional<BranchStripPlan> plan_branch_strip(const Style& style, const RunContent& context,
                                                  float available_height) {
     const std::vector<BranchRow> tree = branch_tree(context.session, context.lesson != nullptr);
     if (tree.empty()) return std::nullopt;

@@ -25,7 +25,7 @@ struct BranchStripPlan {
 float branch_buttons_height(const Style& style);
 
 // Returns nullopt if there is only one branch or no space. `available_height`: the height that the timeline can spare.
-std::optional<BranchStripPlan> plan_branch_strip(const Style& style, const RunContext& context, float available_height);
+std::optional<BranchStripPlan> plan_branch_strip(const Style& style, const RunContent& context, float available_height);
 
 class BranchStrip {
   public:

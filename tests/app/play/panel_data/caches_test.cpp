@@ -26,7 +26,9 @@ class PlayingRun : public testing::Test {
         ASSERT_GT(session.now(), 700 * kMs);
     }
     app::PanelData data(app::PanelDataCache& from) const {
-        return app::panel_data(from, session, view, {}, catalog, "en");
+        app::PanelData result = app::panel_data(from, session, view, {}, catalog, "en");
+        app::add_tab_data(result, view.tab, from, session, view, catalog, "en");
+        return result;
     }
 
     app::Session session{

@@ -176,9 +176,9 @@ TEST(Comparison, is_computed_once_per_time) {
     ASSERT_NE(comparison_in(ui), nullptr);
     ui.program().apply(app::GoTo{1'200 * kMs});
     ui.run_frames();
-    const std::uint64_t version = ui.program().memory().panel_data.comparison.version();
+    const std::uint64_t version = ui.run().data_cache().comparison.version();
     ui.run_frames(20);
-    EXPECT_EQ(ui.program().memory().panel_data.comparison.version(), version);
+    EXPECT_EQ(ui.run().data_cache().comparison.version(), version);
 }
 
 TEST(Comparison, is_not_offered_while_a_lesson_is_in_control) {

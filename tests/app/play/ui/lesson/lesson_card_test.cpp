@@ -134,16 +134,16 @@ TEST(LessonWindow, pointing_at_a_node_in_the_text_lights_it_and_why_opens_an_ans
 TEST(LessonWindow, camera_zooms_in_for_its_step_and_out_again) {
     Interface ui(walkthrough());
     go_to(ui, "own-vote");
-    EXPECT_EQ(ui.program().memory().camera.to, only(2));
-    EXPECT_LT(ui.program().memory().camera.progress, 1);
+    EXPECT_EQ(ui.run().camera().to, only(2));
+    EXPECT_LT(ui.run().camera().progress, 1);
     EXPECT_EQ(ui.program().seconds_until_change(), 0) << "the camera moves although the run is paused";
     ui.run_frames(60);
-    EXPECT_EQ(ui.program().memory().camera.progress, 1);
+    EXPECT_EQ(ui.run().camera().progress, 1);
     EXPECT_GT(ui.program().seconds_until_change(), 0);
     const float zoomed_radius = ui.program().memory().stage.hits.front().radius;
     ui.key(ImGuiKey_Backspace);
     ui.run_frames(60);
-    EXPECT_EQ(ui.program().memory().camera.to, raft::NodeSet{});
+    EXPECT_EQ(ui.run().camera().to, raft::NodeSet{});
     EXPECT_LT(ui.program().memory().stage.hits.front().radius, zoomed_radius);
 }
 
@@ -382,14 +382,16 @@ TEST_P(EveryLessonInTheWindow, card_never_covers_highlighted_items) {
                 if (lesson_of(ui).phase() == Phase::Playing) ui.program().apply(app::ContinueLesson{});
                 ui.run_frames(1);
                 const app::FrameMemory& memory = ui.program().memory();
-                ASSERT_GT(memory.card_rect.height, 0);
-                ASSERT_LE(memory.card_rect.height, size.y * 0.4F) << lesson_of(ui).content().id;
+                ASSERT_GT(ui.run().layout().lesson_card.value().rect.height, 0);
+                ASSERT_LE(ui.run().layout().lesson_card.value().rect.height, size.y * 0.4F)
+                    << lesson_of(ui).content().id;
                 SCOPED_TRACE(testing::Message() << lesson_of(ui).content().id << " at " << size.x);
                 picture_tests::expect_highlights(memory.stage,
                                                  app::view_with_focus({}, app::focus_of(lesson_of(ui), ui.world())));
-                EXPECT_FALSE(overlap(on_screen(memory.stage.area, memory), memory.card_rect));
+                EXPECT_FALSE(overlap(on_screen(memory.stage.area, memory), ui.run().layout().lesson_card.value().rect));
                 for (const render::Rect& halo : memory.stage.halos) {
-                    EXPECT_FALSE(overlap(on_screen(halo, memory), memory.card_rect)) << lesson_of(ui).content().id;
+                    EXPECT_FALSE(overlap(on_screen(halo, memory), ui.run().layout().lesson_card.value().rect))
+                        << lesson_of(ui).content().id;
                     EXPECT_TRUE(memory.stage.area.contains(halo.center())) << lesson_of(ui).content().id;
                 }
             }

@@ -173,7 +173,7 @@ TEST(LessonKeys, home_and_end_go_to_the_first_and_last_step) {
 
 TEST(LessonKeys, key_for_a_hidden_panel_shows_a_notice) {
     Interface ui({.scenario = {}, .settings = {}, .lesson = "walkthrough"});
-    ASSERT_TRUE(ui.view_state().tabs.empty()) << "the first step has no side panel";
+    ASSERT_TRUE(ui.run().layout().panels.tabs.empty()) << "the first step has no side panel";
     ui.key(ImGuiKey_Tab);
     ASSERT_TRUE(ui.overlays().notice);
     EXPECT_EQ(ui.overlays().notice->key, "keys.why_no_panel");
@@ -183,11 +183,11 @@ TEST(LessonKeys, a_hidden_why_tab_opens_until_it_is_closed_or_the_step_changes) 
     Interface ui({.scenario = {}, .settings = {}, .lesson = "walkthrough"});
     ui.key(ImGuiKey_W);
     ui.click("close_panel");
-    EXPECT_TRUE(ui.view_state().tabs.empty());
+    EXPECT_TRUE(ui.run().layout().panels.tabs.empty());
     ui.key(ImGuiKey_W);
-    EXPECT_TRUE(ui.view_state().tabs.contains(app::Tab::Why));
+    EXPECT_TRUE(ui.run().layout().panels.tabs.contains(app::Tab::Why));
     ui.apply(app::GoToStep{1});
-    EXPECT_TRUE(ui.view_state().tabs.empty());
+    EXPECT_TRUE(ui.run().layout().panels.tabs.empty());
 }
 
 TEST(LessonKeys, why_works_throughout_every_lesson) {

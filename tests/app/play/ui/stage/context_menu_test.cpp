@@ -23,7 +23,7 @@ sim::MessageId pause_with_message_in_flight(Interface& ui, sim::Time from = 600 
 }
 
 void open_menu_at_rest(Interface& ui, const render::Target& target) {
-    while (ui.program().memory().is_animating || (ui.session().is_moving() && !ui.session().playing()))
+    while (ui.run().memory().gesture.has_pending_click() || (ui.session().is_moving() && !ui.session().playing()))
         ui.run_frames(1);
     ui.click_at(ui.on_stage(target), ImGuiMouseButton_Right);
 }

@@ -122,12 +122,12 @@ TEST(Slash, escape_cancels_it_and_keeps_the_selection) {
         ImGui::GetIO().AddMouseButtonEvent(ImGuiMouseButton_Left, true);
         ui.run_frames();
         ui.move_to(line.to);
-        EXPECT_TRUE(ui.view_state().drawing);
+        EXPECT_TRUE(ui.run().memory().is_dragging());
         EXPECT_EQ(count_links(ui, LinkState::Cut), 0) << "only shown until the button is released";
     }
     ui.run_frames();
     ui.key(ImGuiKey_Escape);
-    EXPECT_FALSE(ui.view_state().drawing);
+    EXPECT_FALSE(ui.run().memory().is_dragging());
     ImGui::GetIO().AddMouseButtonEvent(ImGuiMouseButton_Left, false);
     ui.run_frames();
     EXPECT_EQ(count_links(ui, LinkState::Cut), 0);
