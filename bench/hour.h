@@ -6,6 +6,7 @@
 #include <utility>
 #include <variant>
 
+#include "app/play/ui/run_screen.h"
 #include "app/program/program.h"
 #include "bench/screen.h"
 
@@ -50,8 +51,7 @@ class HourProgram {
                     .settings = {},
                     .file = {},
                     .scenario = std::move(scenario),
-                    .offers_last_run = false,
-                    .paint_png = {}}) {}
+                    .offers_last_run = false}) {}
     HourProgram(const HourProgram&) = delete;
     HourProgram& operator=(const HourProgram&) = delete;
     ~HourProgram() {
@@ -61,6 +61,7 @@ class HourProgram {
 
     void make_current() { screen_.make_current(); }
     app::Program& program() { return program_; }
+    const app::Session& session() const { return app::last_session(program_.workspace()); }
 
     void frame() {
         program_.prepare_frame(screen_.fonts(), 1, app::PointingDevice::Mouse);
@@ -70,19 +71,19 @@ class HourProgram {
     // Seeks to a time. Returns whether it was reached.
     bool go_to(sim::Time at) {
         program_.apply(app::GoTo{at});
-        for (int i = 0; i < 100'000 && program_.session().now() != at; ++i)
+        for (int i = 0; i < 100'000 && session().now() != at; ++i)
             frame();
-        return program_.session().now() == at;
+        return session().now() == at;
     }
 
     // Whether the last frame drew something, and time has passed since `start` if and only if the run is playing.
     bool has_drawn_since(sim::Time start, bool playing) {
         make_current();
-        return ImGui::GetDrawData()->TotalVtxCount > 0 && (program_.session().now() > start) == playing;
+        return ImGui::GetDrawData()->TotalVtxCount > 0 && (session().now() > start) == playing;
     }
 
     void set_playing(bool playing) {
-        if (program_.session().playing() != playing) program_.apply(app::PlayOrPause{});
+        if (session().playing() != playing) program_.apply(app::PlayOrPause{});
     }
 
   private:

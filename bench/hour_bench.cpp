@@ -34,7 +34,7 @@ void measure_frames(benchmark::State& state, bool playing, const std::function<v
     if (!bench::verify(state, hour.go_to(kHour), "the hour was not played to its end")) return;
     set_up(hour);
     hour.set_playing(playing);
-    const Time start_time = hour.program().session().now();
+    const Time start_time = hour.session().now();
     std::vector<double> durations;
     for (auto _ : state) {
         before_frame(hour.program(), static_cast<int>(durations.size()));
@@ -102,7 +102,7 @@ void hour_zoomed(benchmark::State& state) {
 void hour_two_branches(benchmark::State& state) {
     const auto diverge = [](bench::HourProgram& hour) {
         hour.go_to(kHour - 60 * kSecond);
-        const auto original_branch = hour.program().session().position().branch;
+        const auto original_branch = hour.session().position().branch;
         hour.program().apply(app::ApplyInputs{std::vector<sim::Input>{sim::Kill{0}}});
         hour.go_to(kHour - kSecond);
         hour.program().apply(app::Compare{original_branch});
@@ -128,7 +128,7 @@ void hour_opened(benchmark::State& state) {
         if (!bench::verify(state, languages.has_value(), "the catalogs cannot be loaded")) return;
         bench::HourProgram hour(std::move(*languages), std::get<file::Scenario>(file::read_scenario(text)));
         hour.frame();
-        if (!bench::verify(state, !hour.program().session().run().inputs(0).empty(), "the run was not opened")) break;
+        if (!bench::verify(state, !hour.session().run().inputs(0).empty(), "the run was not opened")) break;
     }
 }
 

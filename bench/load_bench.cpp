@@ -49,7 +49,7 @@ void measure_actions(benchmark::State& state, file::Scenario scenario, const std
             }
         }
     }
-    bench::verify(state, is_done(window.program().session().history().newest_world()), "the actions had no effect");
+    bench::verify(state, is_done(window.session().history().newest_world()), "the actions had no effect");
     state.counters["max_ms"] = static_cast<double>(longest) * 1e3 / CLOCKS_PER_SEC;
 }
 

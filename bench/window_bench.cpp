@@ -94,7 +94,6 @@ void window(benchmark::State& state, const Activity& activity) {
                           .file = {},
                           .scenario = activity.scenario,
                           .offers_last_run = false,
-                          .paint_png = {},
                           .at = activity.start});
     program.apply(app::PlayOrPause{});
     if (!activity.link.empty()) program.apply(app::OpenLink{activity.link});
@@ -124,7 +123,7 @@ void window_demo_scrolling(benchmark::State& state) {
 
 // Goes on to the next step as soon as one has played.
 void continue_lesson(app::Program& program) {
-    const app::LessonPlayer* lesson = program.lesson();
+    const app::LessonPlayer* lesson = app::play_state(program.workspace()).run->lesson();
     if (lesson != nullptr && lesson->phase() != app::LessonPlayer::Phase::Playing) program.apply(app::ContinueLesson{});
 }
 

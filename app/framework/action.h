@@ -75,7 +75,7 @@ class Action {
 };
 using Actions = std::vector<Action>;
 
-// --- File actions, handled by Program ---
+// --- Opening and saving. Unless the top screen takes one of these, Play handles it. ---
 
 struct OpenFile { // Opens a file of any type.
     std::string path;
@@ -87,46 +87,57 @@ struct OpenLesson { // Opens a lesson or another item of the course. A lesson re
 struct OpenDropped { // Opens the first of the files, unless a screen or a feature takes them all.
     std::vector<std::string> paths;
 };
-struct Save {};        // Saves to the run's own file, or asks for a name if it has none.
-struct OfferTextFile { // Asks where to save this text.
-    std::string file_name;
-    std::string text;
-    bool is_new_lesson = false;  // it plays as soon as it is saved
-    std::string known_path = {}; // if this is set, the text is saved there without asking, except in a browser
-};
-struct SaveTextFile { // Saves the text of the last OfferTextFile.
-    std::string path;
-};
-struct SaveWebPage {}; // Saves the run or the lesson as a web page, unless the top screen has something else to save.
-struct OfferWebPage {  // Asks where to save a web page with this content.
-    WebPageContent content;
-};
-struct BlankPageFetched {}; // Follows Startup::fetch_blank_page, even if that has failed.
-struct OpenLink {           // see share_link.h
+struct OpenLink { // see share_link.h
     std::string text;
 };
 struct OpenPastedText { // Opens a text that is not a link.
     std::string text;
 };
-struct ShareText { // Offers a link that carries this file. Requires WindowContext::can_share.
-    std::string text;
+struct Paste {}; // Opens what the clipboard holds: a run, a lesson, a link or another program's log.
+struct Save {};  // Saves to the run's own file, or asks for a name if it has none.
+struct SaveScenario {
+    std::string path;
 };
-struct ShareView {};   // Copies a link to the current view.
-struct Paste {};       // Opens what the clipboard holds: a run, a lesson, a link or another program's log.
+struct SaveWebPage {}; // Saves the run or the lesson as a web page.
 struct ExportPicture { // .png or .svg
     std::string path;
     bool timeline = true;
 };
+
+using FileAction = std::variant<OpenFile, OpenLesson, OpenDropped, OpenLink, OpenPastedText, Paste, Save, SaveScenario,
+                                SaveWebPage, ExportPicture>;
+template <AlternativeOf<FileAction> T>
+inline constexpr bool kIsAction<T> = true;
+
+// --- Giving a file or a link to the user, handled by FileExchange ---
+
+struct OfferTextFile { // Asks where to save this text.
+    std::string file_name;
+    std::string text;
+    std::string known_path = {}; // if this is set, the text is saved there without asking, except in a browser
+    // If this is set, its actions follow the saving, in place of the usual notice and TextFileSaved.
+    Actions (*after_saving)(const std::string& path) = nullptr;
+};
+struct SaveTextFile { // Saves the text of the last OfferTextFile.
+    std::string path;
+};
+struct OfferWebPage { // Asks where to save a web page with this content.
+    WebPageContent content;
+};
+struct BlankPageFetched {}; // Follows Platform::fetch_blank_page, even if that has failed.
+struct ShareText {          // Offers a link that carries this file. Requires WindowContext::can_share.
+    std::string text;
+};
+struct ShareView {};      // Copies a link to the current view.
 struct FileDialogAnswer { // The result of the native file dialog.
     enum class Answer { Chosen, Cancelled, Unavailable };
     Answer answer = Answer::Cancelled;
     std::string path; // for Chosen
 };
 
-using FileAction =
-    std::variant<OpenFile, OpenLesson, OpenDropped, Save, OpenLink, ShareView, Paste, ExportPicture, FileDialogAnswer,
-                 OfferTextFile, SaveTextFile, OpenPastedText, ShareText, SaveWebPage, OfferWebPage, BlankPageFetched>;
-template <AlternativeOf<FileAction> T>
+using ExchangeAction =
+    std::variant<OfferTextFile, SaveTextFile, OfferWebPage, BlankPageFetched, ShareText, ShareView, FileDialogAnswer>;
+template <AlternativeOf<ExchangeAction> T>
 inline constexpr bool kIsAction<T> = true;
 
 // --- Navigation between screens, handled by Program ---
@@ -144,12 +155,14 @@ struct ShowPlace { // by Place::id
 struct ShowTopic {
     std::string id;
 };
-struct ShowRun {}; // Returns from a page to the run that was shown last.
+struct ShowPage { // by ShareLink::page
+    std::string parameter;
+};
 struct OpenNextItem {};
-struct HandOverRun {}; // Returns from a run to the page that asks for one; see Screen::run_request.
+struct HandOverRun {}; // Returns from a run to the page that asks for one; see RequestsRun.
 
 using NavigationAction =
-    std::variant<GoBack, PushScreen, ReplaceScreen, ShowPlace, ShowTopic, ShowRun, OpenNextItem, HandOverRun>;
+    std::variant<GoBack, PushScreen, ReplaceScreen, ShowPlace, ShowTopic, ShowPage, OpenNextItem, HandOverRun>;
 template <AlternativeOf<NavigationAction> T>
 inline constexpr bool kIsAction<T> = true;
 
@@ -164,6 +177,7 @@ struct TextFileSaved : ScreenAction { // Follows an OfferTextFile if the user ha
 };
 
 struct RunHandedOver : ScreenAction {}; // Follows HandOverRun. The run is the one that was shown last.
+struct FocusLost : ScreenAction {};     // The control that had the keyboard focus is gone or disabled.
 
 // --- The keys of a page, handled by the top screen ---
 

@@ -69,7 +69,7 @@ class ItemKind {
 
     // Returns whether the progress file records that the user has opened or finished such an item.
     virtual bool counts_as_progress() const { return true; }
-    // By default, an item is done once its screen has been finished (Screen::is_finished).
+    // By default, an item is done once its screen has been finished (PlaysItem::is_finished).
     virtual bool is_done(const CourseItem& item) const;
     // Returns whether the item has stored work to resume. To have opened it is not enough.
     virtual bool is_begun(const CourseItem& /*item*/) const { return false; }

@@ -11,10 +11,13 @@
 
 namespace app {
 
+class Service;
+
 // An entry of the top bar.
 struct Place {
     std::string id; // in links; the catalog has "place.ID" and "place.ID.about"
     std::shared_ptr<Screen> (*make_screen)(const Workspace&);
+    bool is_kept = true; // the program keeps the first screen; otherwise it calls make_screen for each visit
 };
 
 // A command without a keyboard shortcut. All shortcuts are in command_table.h, so that none is taken twice.
@@ -74,6 +77,8 @@ struct Feature {
     // Like Screen::apply, for the actions that the top screen has not taken. `top` is null before the first screen
     // opens.
     bool (*apply)(const Workspace&, const Screen* top, const Action&, Actions& consequences) = nullptr;
+    // Is called once, after all features have been set up.
+    std::unique_ptr<Service> (*make_service)(const Workspace&) = nullptr;
 };
 using Features = std::span<const Feature>;
 

@@ -23,8 +23,9 @@ Notice error_notice(std::string_view key, std::string what) {
 void apply(Overlays& overlays, const OverlayAction& action) {
     std::visit(raft::Overloaded{
                    [&](const ShowDialog& show) { overlays.dialog = show.dialog; },
-                   [&](const ShowHelpPage& show) { overlays.help_page = show.page; },
-                   [&](const ShowNotice& show) { show_notice(overlays, show.notice); },
+                   [&](const ShowNotice& show) {
+                       if (!show.yields || !overlays.notice) show_notice(overlays, show.notice);
+                   },
                    [&](DismissNotice) { overlays.notice.reset(); },
                    [&](BlankScreen) { overlays.is_blank = true; },
                },

@@ -1,11 +1,12 @@
 // What the window shows in front of any screen: a dialog, a menu, a notice, or blackness.
 #pragma once
 
-#include <cstddef>
+#include <any>
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <typeindex>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -14,8 +15,6 @@
 #include "render/scene/catalog.h"
 
 namespace app {
-
-enum class Command : std::uint8_t;
 
 // The seconds for which the mouse must rest on an item before its explanation appears.
 inline constexpr double kHoverDelay = 0.4;
@@ -27,59 +26,66 @@ struct Notice {
     std::string key;
     std::vector<std::pair<std::string, std::string>> values;
 
-    // The notice may have a button that switches to another branch.
-    enum class Offer { None, ReplacedBranch, UserBranch };
-    Offer offer = Offer::None;
-    // If this is set, the notice says why the command is unavailable, and disappears when that reason no longer holds.
-    // `digit` is as in CommandState.
-    std::optional<Command> refused = {};
-    std::size_t digit = 0;
     bool expires = true; // otherwise it stays until it is dismissed or replaced
+    // What the notice is about, in a type of the screen that shows it. The screen may then add buttons to the notice,
+    // or withdraw it.
+    std::any subject = {};
+
+    // Returns nullptr if the subject has another type.
+    template <class T>
+    const T* about() const {
+        return std::any_cast<T>(&subject);
+    }
 };
 
 std::string text_of(const Notice& notice, const render::Catalog& catalog);
 // `what` replaces {what} in the text of the key.
 Notice error_notice(std::string_view key, std::string what);
 
-enum class HelpPage { Keys, AllKeys, Mouse, Symbols, Glossary };
-enum class Dialog {
-    None,
-    Open,
-    Save,
-    Export,
-    ExportStage,
-    Film,
-    Help,
-    NewCluster,
-    Timing,
-    RunUntil,
-    BreakIt,
-    SaveText,
-    SaveLesson,
-    ShowOfHands,
-    Palette
+// A feature that has dialogs lists them in an enum, and specializes this template for it.
+template <class Enum>
+inline constexpr bool kIsDialog = false;
+
+// Identifies a dialog: one of those that every screen may open, or one of a feature.
+class Dialog {
+  public:
+    enum Common : std::uint8_t { None, Open, Save, SaveText, Export, ExportStage, Help, Palette };
+
+    Dialog() : Dialog(None) {}
+    template <class Enum, class = std::enable_if_t<kIsDialog<Enum> || std::is_same_v<Enum, Common>>>
+    Dialog(Enum dialog) // NOLINT(google-explicit-constructor): every dialog converts
+        : type_(typeid(Enum)), value_(static_cast<int>(dialog)) {}
+
+    // Returns nullopt if the dialog belongs to another enum.
+    template <class Enum>
+    std::optional<Enum> as() const {
+        return type_ == typeid(Enum) ? std::optional(static_cast<Enum>(value_)) : std::nullopt;
+    }
+
+    friend bool operator==(const Dialog&, const Dialog&) = default;
+
+  private:
+    std::type_index type_;
+    int value_;
 };
 
 struct ShowDialog {
     Dialog dialog = Dialog::None;
 };
-struct ShowHelpPage {
-    HelpPage page = HelpPage::Keys;
-};
 struct ShowNotice {
     Notice notice;
+    bool yields = false; // it is dropped if another notice is shown
 };
 struct DismissNotice {};
 struct BlankScreen {}; // Stops all motion and turns the window black, until the next key or click.
 
-using OverlayAction = std::variant<ShowDialog, ShowHelpPage, ShowNotice, DismissNotice, BlankScreen>;
+using OverlayAction = std::variant<ShowDialog, ShowNotice, DismissNotice, BlankScreen>;
 template <AlternativeOf<OverlayAction> T>
 inline constexpr bool kIsAction<T> = true;
 
 struct Overlays {
     Dialog dialog = Dialog::None;
     Dialog desktop_dialog = Dialog::None; // the native dialog that is open in a separate window
-    std::optional<HelpPage> help_page;    // the page that the user chose
     bool menu_open = false;               // some menu or list was open when the last frame ended
     bool is_blank = false;                // see BlankScreen
     std::optional<Notice> notice;

@@ -21,7 +21,7 @@ struct StartupRequest {
     bool prefers_dark = false;           // the system preference; applies until the user chooses a setting here
     bool prefers_reduced_motion = false; // likewise
     std::optional<std::string> picture;  // render the window once into this PNG file and exit, instead of showing it
-    std::string run_before_reload;       // in a browser; see Program::run_for_reload
+    std::string run_before_reload;       // in a browser; see run_for_reload() of Play
 };
 
 } // namespace app

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <filesystem>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -43,6 +44,11 @@ struct Settings {
     bool has_partitioned = false;
 
     friend bool operator==(const Settings&, const Settings&) = default;
+};
+
+// Changes the settings for this session only.
+struct OverrideSettings : ScreenAction {
+    std::function<void(Settings&)> change;
 };
 
 // Applies a new user's layout, which has no timeline and no summary of the safety properties until they are opened.

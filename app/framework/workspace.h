@@ -8,6 +8,7 @@
 
 #include "app/framework/lesson_library.h"
 #include "app/framework/overlays.h"
+#include "app/framework/platform.h"
 #include "app/framework/text/languages.h"
 #include "app/framework/user_settings.h"
 #include "app/framework/user_storage.h"
@@ -45,10 +46,12 @@ struct Workspace {
     const Settings& settings;
     UserStorage& storage;
     LessonLibrary& lessons;
-    const Course& course;
+    Course& course;
     const std::vector<Feature>& features;
     SharedState& shared;
     Overlays& overlays;
+    const Platform& platform;
+    bool offers_last_run = true; // see Startup
 
     const Language& language() const { return languages.get(settings.language); }
 };

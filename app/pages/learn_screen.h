@@ -7,14 +7,14 @@
 
 namespace app {
 
-class LearnScreen final : public Screen {
+class LearnScreen final : public Screen, public Animated {
   public:
     explicit LearnScreen(const Workspace& workspace);
 
     std::string place() const override { return "learn"; }
     void enter() override { seconds_without_input_ = 0; }
     void tick(const Style& style, double seconds) override;
-    double seconds_until_change() const override { return is_running() ? 0 : Screen::seconds_until_change(); }
+    double seconds_until_change() const override { return is_running() ? 0 : kNoChange; }
     ScreenLayout draw(const Style& style, const WindowContext& context, Actions& actions) override;
     bool apply(const Action& action, Actions& consequences) override;
 

@@ -9,7 +9,7 @@ inline constexpr std::string_view kRecapKind = "recap";
 
 struct OpenRecap : ScreenAction {};
 
-class RecapScreen final : public PageScreen {
+class RecapScreen final : public PageScreen, public PlaysItem {
   public:
     using PageScreen::PageScreen;
 

@@ -5,6 +5,7 @@
 #include "app/framework/ui/cards.h"
 #include "app/framework/ui/rich_text.h"
 #include "app/pages/core_path_card.h"
+#include "app/play/session/play_overlays.h"
 
 namespace app {
 namespace {
@@ -46,7 +47,7 @@ void draw_subject(const Style& style, const Course& course, const Topic& topic, 
     section_heading(style, style.text("course.more_runs"));
     card_grid(style, course, "",
               {tool_card(style, "topic.scenarios", {ShowTopic{"scenarios"}}),
-               tool_card(style, "course.counterexamples", {ShowDialog{Dialog::BreakIt}})},
+               tool_card(style, "course.counterexamples", {ShowDialog{PlayDialog::BreakIt}})},
               actions);
 }
 

@@ -5,7 +5,7 @@
 
 namespace app {
 
-class TopicScreen final : public Screen {
+class TopicScreen final : public Screen, public ListsItems {
   public:
     TopicScreen(const Workspace& workspace, const Topic& topic) : Screen(workspace), topic_(topic) {}
 

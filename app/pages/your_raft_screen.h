@@ -5,7 +5,7 @@
 
 namespace app {
 
-class YourRaftScreen final : public Screen {
+class YourRaftScreen final : public Screen, public ListsItems {
   public:
     explicit YourRaftScreen(const Workspace& workspace);
     std::string place() const override { return "your-raft"; }

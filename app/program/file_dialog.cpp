@@ -8,7 +8,6 @@
 #include "app/framework/ui/dialog_window.h"
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
-#include "app/play/session/run_actions.h"
 #include "app/system/file_system.h"
 
 namespace app {
@@ -38,14 +37,10 @@ bool is_listed(const std::filesystem::path& path, Dialog dialog) {
 } // namespace
 
 const FileDialogLabels* file_dialog_labels(Dialog dialog) {
-    switch (dialog) {
-        case Dialog::Open: return &kOpenLabels;
-        case Dialog::Save: return &kSaveLabels;
-        case Dialog::SaveText: return &kTextLabels;
-        case Dialog::Export:
-        case Dialog::ExportStage: return &kExportLabels;
-        default: return nullptr;
-    }
+    if (dialog == Dialog::Open) return &kOpenLabels;
+    if (dialog == Dialog::Save) return &kSaveLabels;
+    if (dialog == Dialog::SaveText) return &kTextLabels;
+    return is_export(dialog) ? &kExportLabels : nullptr;
 }
 
 Action action_of(Dialog dialog, const std::string& path) {

@@ -4,11 +4,8 @@
 
 #include <algorithm>
 
+#include "app/framework/ui/key_input.h"
 #include "app/framework/ui/widgets.h"
-#include "app/play/ui/dialogs/save_lesson_dialog.h"
-#include "app/play/ui/shared/shortcuts.h"
-#include "app/play/ui/status_bars.h"
-#include "app/program/help_dialog.h"
 
 namespace app {
 namespace {
@@ -25,45 +22,45 @@ bool is_mouse_parked() {
     return used_at < imgui.LastKeyboardKeyPressTime && !ImGui::IsAnyMouseDown();
 }
 
+// A presentation aid, on top of all windows.
+void pointer_halo(const Style& style) {
+    if (!ImGui::IsMousePosValid()) return;
+    const bool down = ImGui::IsMouseDown(ImGuiMouseButton_Left) || ImGui::IsMouseDown(ImGuiMouseButton_Right);
+    const float radius = style.em * (down ? 1.4F : 1.9F);
+    render::Color fill = style.theme.accent;
+    fill.a = down ? 90 : 45;
+    ImDrawList& draw = *ImGui::GetForegroundDrawList();
+    const ImVec2 position = ImGui::GetIO().MousePos;
+    draw.AddCircleFilled(position, radius, to_u32(fill), 48);
+    draw.AddCircle(position, radius, to_u32(style.theme.accent), 48, style.em * (down ? 0.22F : 0.12F));
+}
+
 } // namespace
 
-void MainWindow::draw_dialog(const Style& style, const FrameContext& frame, Actions& actions) {
-    const DialogContext& context = frame.dialogs;
+void MainWindow::draw_dialog(const Style& style, const MenuContext& context, const Screen& screen, Actions& actions) {
     const Dialog dialog = context.window.overlays.dialog;
     if (dialog != last_dialog_) {
         last_dialog_ = dialog;
         file_dialog_.reset();
-        film_dialog_.reset();
-        cluster_dialog_.reset();
-        until_dialog_.reset();
-        break_dialog_.reset();
         palette_ = {};
     }
-    switch (dialog) {
-        case Dialog::None:
-        case Dialog::ShowOfHands: return; // it takes the place of the lesson card
-        case Dialog::Help:
-            return help_dialog(style, context.window.overlays.help_page, context.window.lessons, actions);
-        case Dialog::NewCluster:
-        case Dialog::Timing: return cluster_dialog_.show(style, context, dialog, actions);
-        case Dialog::RunUntil: return until_dialog_.show(style, context, actions);
-        case Dialog::BreakIt: return break_dialog_.show(style, context, actions);
-        case Dialog::Film: return film_dialog_.show(style, context, actions);
-        case Dialog::SaveLesson: return save_lesson_dialog(style, context, actions);
-        case Dialog::Palette: return palette_.show(style, frame.menus, actions);
-        default: file_dialog_.show(style, dialog, context.suggested_path, context.saved_file, actions);
+    if (dialog == Dialog::Palette) palette_.show(style, context, actions);
+    if (file_dialog_labels(dialog) != nullptr) {
+        const FileSuggestion suggestion = files_.suggestion_for(dialog, screen);
+        file_dialog_.show(style, dialog, suggestion.path.string(), suggestion.own_file, actions);
     }
+    for (const auto& service : context.services)
+        service->draw_dialog(style, context.window, actions);
 }
 
-void MainWindow::draw(const Style& style, const FrameContext& frame, Screen& screen, const TopBarPlan& bar,
+void MainWindow::draw(const Style& style, const MenuContext& context, Screen& screen, const TopBarPlan& bar,
                       Actions& actions) {
     constexpr ImGuiWindowFlags kFlags = ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_NoScrollWithMouse;
     const ImVec2 size = ImGui::GetIO().DisplaySize;
-    const WindowContext& window = frame.menus.window;
-    const CommandState& state = frame.menus.commands;
+    const WindowContext& window = context.window;
     // Dear ImGui closes only the innermost menu, which reopens at once if the mouse is still on its item.
-    if (state.overlays.menu_open && ImGui::IsKeyPressed(ImGuiKey_Escape, false)) close_all_popups();
-    if (state.overlays.menu_open && state.is_in_lecture &&
+    if (window.overlays.menu_open && ImGui::IsKeyPressed(ImGuiKey_Escape, false)) close_all_popups();
+    if (window.overlays.menu_open && window.is_in_lecture &&
         (ImGui::IsKeyPressed(ImGuiKey_PageDown) || ImGui::IsKeyPressed(ImGuiKey_PageUp)))
         close_all_popups();
     // If a new screen takes the focus, Dear ImGui keeps the popup of the closed dialog, which swallows the next click.
@@ -73,7 +70,7 @@ void MainWindow::draw(const Style& style, const FrameContext& frame, Screen& scr
 
     // Tooltips must not appear on whatever the clicker brings under the pointer.
     const ImVec2 mouse = ImGui::GetIO().MousePos;
-    if (state.is_in_lecture && is_mouse_parked()) {
+    if (window.is_in_lecture && is_mouse_parked()) {
         ImGui::GetIO().MousePos = {-FLT_MAX, -FLT_MAX};
         ImGui::SetMouseCursor(ImGuiMouseCursor_None);
     }
@@ -85,8 +82,8 @@ void MainWindow::draw(const Style& style, const FrameContext& frame, Screen& scr
         "###raftarium", nullptr,
         kFlags | ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoBringToFrontOnFocus | ImGuiWindowFlags_NoBackground);
     ImGui::SetCursorPos({0, bar.height});
-    if (state.is_on_page) claim_arrow_keys(state.overlays);
-    if (state.is_in_lecture) claim_remote_keys();
+    if (screen.as<ShowsRun>() == nullptr) claim_arrow_keys(window.overlays);
+    if (window.is_in_lecture) claim_remote_keys();
     const ScreenLayout layout = screen.draw(style, window, actions);
 
     ImGui::SetCursorPos({0, 0});
@@ -96,10 +93,10 @@ void MainWindow::draw(const Style& style, const FrameContext& frame, Screen& scr
     draw_edge(style, Edge::Bottom);
     if (layout.focuses_top_bar) ImGui::SetKeyboardFocusHere();
     set_accessible_area(AccessibleNode::Area::TopBar);
-    top_bar(style, frame.menus, screen, bar, actions);
+    top_bar(style, context, screen, bar, actions);
     set_accessible_area(AccessibleNode::Area::Screen);
     ImGui::EndChild();
-    draw_dialog(style, frame, actions);
+    draw_dialog(style, context, screen, actions);
     ImGui::End();
 
     const float width = layout.notice_area ? layout.notice_area->width : size.x;

@@ -8,12 +8,6 @@
 #include "app/framework/ui/cards.h"
 #include "app/framework/ui/dialog_window.h"
 #include "app/framework/ui/widgets.h"
-#include "app/play/session/run_actions.h"
-#include "app/play/text/flaw_text.h"
-#include "app/play/text/input_group_text.h"
-#include "app/play/ui/run_menu.h"
-#include "app/play/ui/shared/faults_menu.h"
-#include "app/play/ui/shared/tab_bar.h"
 #include "app/program/features.h"
 
 namespace app {
@@ -26,66 +20,20 @@ std::string search_form(std::string text) {
     return text;
 }
 
-void add_commands(const Style& style, const MenuContext& context, std::vector<PaletteEntry>& entries) {
-    CommandState state = context.commands;
-    state.digit = 1; // commands of the keys 1 … 9 act as if 1 was pressed
-    for (const CommandInfo& command : all_commands()) {
-        const std::string key(command.menu.empty() ? command.help : command.menu);
-        const bool is_unavailable = command.command == Command::ShareView && !context.window.can_share;
-        const bool repeats_last_entry = key == entries.back().id;
-        if (key.empty() || is_unavailable || repeats_last_entry || command.command == Command::Palette) continue;
-        entries.push_back({.id = key,
-                           .title = capitalized(std::string(style.text(key))),
-                           .remark = std::string(style.touch_size > 0 ? "" : key_label(command.command)),
-                           .outcome = outcome_of(command.command, state),
-                           .keywords = std::string(command.help.empty() ? "" : style.text(command.help))});
-        std::string& keywords = entries.back().keywords;
-        if (command.command == Command::NewCluster) keywords.append(" ").append(style.text("palette.start_over"));
-        if (command.command == Command::Start) keywords.append(" ").append(style.text("palette.replay"));
-    }
-}
-
-// Adds the rows of the run's menus that are not in the table of commands.
-void add_run_menu_rows(const Style& style, const MenuContext& context, std::vector<PaletteEntry>& entries) {
-    std::vector<RowGroup> groups = network_menus(style, context.commands.world);
-    groups.insert(groups.end(), {{"", process_rows(style, context.commands.world)}, {"", situation_rows(style)}});
-    if (read_only_reason(context.commands.world)) groups.clear();
-    groups.insert(groups.end(),
-                  {{"", tab_rows(style, TabSet::all())}, {"", lesson_option_rows(style, context.window.settings)}});
-    groups.push_back({"", {{style.imgui_label("menu.real_time", "real_time"), SetSpeed{1}}}});
-    for (const RowGroup& group : groups) {
-        const std::string prefix = group.label.empty() ? "" : group.label.substr(0, group.label.find("###")) + " ";
-        for (const MenuRow& row : group.rows) {
-            if (!row.enabled) continue;
-            // An ImGui label has the form "text###id".
-            const std::size_t separator = row.label.find("###");
-            const bool is_setting = row.action.as<SettingsAction>().has_value();
-            const Outcome outcome{is_setting ? Actions{row.action} : Actions{ShowRun{}, row.action}};
-            entries.push_back({.id = row.label.substr(separator + 3),
-                               .title = prefix + row.label.substr(0, separator),
-                               .outcome = outcome});
-        }
-    }
-}
-
 // The entries and their order are the same in every language.
 std::vector<PaletteEntry> entries_in_language(const Style& style, const MenuContext& context) {
     const Course& course = context.window.course;
     std::vector<PaletteEntry> entries;
     const auto add = [&](const Card& card) {
-        entries.push_back({card.id, card.title, "", {card.actions}, card.caption});
+        entries.push_back({card.id, card.title, "", card.actions, card.caption});
     };
     for (const Place& place : places())
         add(tool_card(style, "place." + place.id, {ShowPlace{place.id}}));
-    for (const FeatureCommand& command : offered_commands(context.workspace)) {
-        const std::string about = command.label + ".about";
-        entries.push_back({.id = command.label,
-                           .title = std::string(style.text(command.label)),
-                           .outcome = outcome_of(command, context.commands.world),
-                           .keywords = std::string(style.catalog.contains(about) ? style.text(about) : "")});
+    std::vector<PaletteEntry> after_course;
+    for (const auto& service : context.services) {
+        for (PaletteEntry& entry : service->palette_entries(style, context.window))
+            (entry.follows_course ? after_course : entries).push_back(std::move(entry));
     }
-    add_commands(style, context, entries);
-    add_run_menu_rows(style, context, entries);
     for (const Topic& topic : course.topics()) {
         if (!topic.sections.empty()) add(card_of(style, course, topic));
         for (const CourseItem* item : topic.items()) {
@@ -95,14 +43,10 @@ std::vector<PaletteEntry> entries_in_language(const Style& style, const MenuCont
             if (const std::string key = "classic." + item->id; style.catalog.contains(key))
                 keywords.append(" ").append(style.text(key));
             const std::string kind = card.caption.substr(0, card.caption.find(" · "));
-            entries.push_back({card.id, card.title, kind, {card.actions}, keywords});
+            entries.push_back({card.id, card.title, kind, card.actions, keywords});
         }
     }
-    for (const explore::Flaw& flaw : explore::all_flaws()) {
-        const std::string key = item_key(kCounterexampleKind, explore::id_of(flaw));
-        if (course.find(key) == nullptr)
-            entries.push_back({key, flaw_title(flaw, style.catalog), "", {{ShowWhatBreaks{{flaw}}}}});
-    }
+    std::ranges::move(after_course, std::back_inserter(entries));
     return entries;
 }
 
@@ -176,7 +120,7 @@ void Palette::show(const Style& style, const MenuContext& context, Actions& acti
             const bool is_chosen = is_pressed || (is_entered && row == selected_);
             if (!is_chosen) continue;
             actions.emplace_back(ShowDialog{Dialog::None});
-            append(actions, entry.outcome);
+            actions.insert(actions.end(), entry.actions.begin(), entry.actions.end());
         }
     }
     ImGui::Dummy({0, 0}); // so that the dialog ends below its body

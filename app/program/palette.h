@@ -2,18 +2,9 @@
 #pragma once
 
 #include "app/framework/ui/style.h"
-#include "app/play/commands/command_table.h"
 #include "app/program/menu_context.h"
 
 namespace app {
-
-struct PaletteEntry {
-    std::string id;
-    std::string title;
-    std::string remark; // its kind, or its key
-    Outcome outcome;
-    std::string keywords = {}; // its texts in all languages, in lower case
-};
 
 class Palette {
   public:
@@ -22,7 +13,9 @@ class Palette {
   private:
     std::vector<const PaletteEntry*> matches() const;
 
-    std::vector<PaletteEntry> entries_; // made once, because the run stands still while the palette is open
+    // Made once, because the run stands still while the palette is open. Their keywords are their texts in all
+    // languages, in lower case.
+    std::vector<PaletteEntry> entries_;
     std::string query_;
     int selected_ = 0;
 };

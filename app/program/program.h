@@ -1,36 +1,29 @@
 // The window-independent core of the application.
 #pragma once
 
-#include <filesystem>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "app/framework/lesson_library.h"
 #include "app/framework/text/languages.h"
 #include "app/framework/ui/accessibility_tree.h"
 #include "app/framework/ui/rich_text.h"
-#include "app/framework/user_files.h"
 #include "app/framework/user_settings.h"
-#include "app/play/files/autosave.h"
-#include "app/play/files/open_document.h"
-#include "app/play/files/scenario_library.h"
-#include "app/play/session/live_search.h"
-#include "app/play/session/view_state.h"
-#include "app/play/ui/run_screen.h"
 #include "app/program/features.h"
+#include "app/program/file_exchange.h"
 #include "app/program/input_queue.h"
 #include "app/program/main_window.h"
-#include "app/program/media_export.h"
 #include "app/program/startup.h"
 
 namespace app {
 
 enum class PointingDevice { Mouse, Touch };
 
-// The program without its window: owns the stack of screens and the parts that they share, and passes on each action.
+// The program without its window: it owns the stack of screens, the top bar, and what the features share, and passes on
+// each action. It knows the features only through their tables.
 class Program {
   public:
     explicit Program(Startup startup);
@@ -64,13 +57,13 @@ class Program {
     // Call when the system changes between light and dark. This is no choice of the user, so it is not saved.
     void follow_system_theme(bool dark);
 
-    const ViewState& view_state() const { return view_state_; }
+    const Workspace& workspace() const { return workspace_; }
     const Overlays& overlays() const { return overlays_; }
     const Settings& settings() const { return settings_.current(); }
     const Screen& screen() const { return *stack_.back().screen; }
     UserStorage& storage() { return storage_; }
     const Course& course() const { return course_; }
-    bool is_on_page() const { return &screen() != play_.run.get(); }
+    bool is_on_page() const { return screen().as<ShowsRun>() == nullptr; }
     // Returns whether a lecture is being given. That includes a detour, such as a run that was opened from it.
     bool is_lecturing() const { return lecture_screen_ != nullptr; }
     bool can_go_back() const { return stack_.size() > 1; }
@@ -79,52 +72,41 @@ class Program {
     // Goes back to that entry. Returns false if it has left the stack.
     bool return_to(int visit);
 
-    // These belong to the run that is shown, or was shown last.
-    Session& session() { return document().session(); }
-    const RunScreen& run() const { return *play_.run; }
-    const FrameMemory& memory() const { return play_.run->memory(); }
-    const PanelData& data() const { return play_.run->data(); }
-    const Autosave& autosave() const { return play_.autosave; }
-    const LessonPlayer* lesson() const { return play_.run->lesson(); }
     const render::Theme& theme() const;
     const render::Catalog& catalog() const;
     std::string window_title() const;
     // A text for screen readers: the lesson's text with its question, or the last event.
     std::string screen_reader_text() const { return screen().spoken_text(); }
-    // Describes what the user has just selected, asked, or focused with the keyboard.
-    std::string screen_reader_focus() const { return is_on_page() ? "" : play_.run->spoken_focus(); }
+    // See ShowsRun::spoken_focus. It is empty on a page.
+    std::string screen_reader_focus() const;
     // The controls and texts of the window. They are collected only for a platform that asks for them.
     AccessibilityTree& accessibility() { return accessibility_; }
     // A link that opens the current view.
     ShareLink link() const { return screen().link(); }
     // See Screen::address.
     std::string address() const;
-    // The address of Play does not say which run it shows, and the last recording may be that of another tab. So a tab
-    // keeps this scenario file during a reload. It is empty on other screens.
-    std::string run_for_reload() const;
 
   private:
-    Document& document() const { return play_.run->document(); }
+    Screen& top() { return *stack_.back().screen; }
 
     // --- Frames and actions (program.cpp) ---
 
     void open_first_screen(Startup& startup);
+    void apply_all(const Actions& actions);
     bool offer_to_screen_and_features(const Action& action, Actions& consequences);
     // Passes the action to the handler of its group. Actions of a screen mean nothing while another one is shown.
     void dispatch(const Action& action);
     void handle(const OverlayAction& action);
-    void handle(const ViewAction& action);
     void handle(const SettingsAction& action);
     WindowContext window_context(double seconds) const;
-    DialogContext dialog_context(const WindowContext& window) const;
-    CommandState command_state() const;
+    void store_progress();
     Actions draw_window(double seconds);
-    void advance(double seconds);
+    void advance_overlays(double seconds);
     bool refresh_storage(double seconds);
     double seconds_until_flush() const;
     void report_file_set_aside();
     void delay_input_on_focus_change();
-    std::string suggested_path(Dialog dialog) const;
+    ShowsRun::KeyboardUse keyboard_use() const;
     Style style() const;
 
     // --- The stack of screens (program_navigation.cpp) ---
@@ -141,85 +123,19 @@ class Program {
     void update_lecture();
     void set_lecture_size(bool is_wanted);
 
-    // --- Opening (program_files.cpp) ---
-
-    void handle(const FileAction& action);
-    void handle(const RunAction& action);
-    bool open_desktop_dialog(Dialog dialog);
-    void on_dialog_answer(const FileDialogAnswer& answer);
-    void open_dropped(const std::vector<std::string>& paths);
-    // These two return false on failure. `path` is empty for a text, and `error_key` is the catalog key of the error
-    // message.
-    bool open_path(const std::string& path, std::optional<std::size_t> chapter);
-    bool show_opened(OpenedFile opened, const std::string& path, std::optional<std::size_t> chapter,
-                     std::string_view error_key);
-    void open_run(const file::Scenario& scenario, const std::string& file, const CourseItem* item = nullptr);
-    void open_lesson(lesson::CompiledLesson lesson, const std::string& file, std::optional<std::size_t> chapter);
-    void show_whole_trace(sim::Time now);
-    void fit_speed_to(sim::Time duration);
-    void watch(const WatchRun& run);
-    void begin_run(const CreateCluster& cluster);
-    void open_play(std::string_view run_before_reload);
-    void continue_last_run();
-    void continue_earlier_run(const std::string& path);
-    void continue_run(const file::Scenario& saved);
-    void paste();
-    void open_pasted_text(std::string_view text);
-    void open_link(std::string_view text);
-    bool is_shipped_file(const std::string& path) const;
-    void add_recent_file(const std::string& path);
-
-    // --- Saving (program_saving.cpp) ---
-
-    void offer_file(const OfferTextFile& file);
-    void save_offered_file(const std::string& path);
-    void save();
-    void save(const std::string& path);
-    void save_web_page();
-    void offer_web_page(const WebPageContent& content);
-    void complete_web_page();
-    void read_lesson();
-    void copy_run();
-    void export_picture(const ExportPicture& picture);
-    void record(const RecordFilm& film);
-    void continue_recording();
-    PictureContents picture_contents() const;
-
-    // --- Breaking a cluster (program_breaking.cpp) ---
-
-    void begin_run(const ReplayWithRuleToggled& change);
-    void begin_run(const ReplayWithFlaws& change);
-    void show_what_breaks(const ShowWhatBreaks& action);
-    void continue_search();
-
+    Platform platform_;
     Languages languages_;
-    PngPainter paint_png_;
-    FilmWriterFactory film_writer_factory_;
-    ListFilmKinds film_kinds_;
-    std::optional<FilmRecording> film_;
-    OpenDesktopDialog show_desktop_dialog_;
-    ShowShareLink share_;
-    OpenClipboard open_clipboard_;
-    std::function<void()> fetch_blank_page_;
-    bool downloads_files_;
-    bool has_full_screen_;
-    bool has_reading_pages_;
-    bool is_embedded_;
     SettingsFile settings_;
     UserStorage storage_;
     std::string reported_write_error_; // see UserStorage::write_error
     double pending_write_age_ = 0;     // in seconds
     LessonLibrary lessons_;
-    RecentFiles recent_files_;
-    std::optional<LiveSearch> search_;           // for a counterexample, while its dialog is open
-    OfferTextFile offered_file_;                 // waits for its file dialog
-    std::optional<WebPageContent> offered_page_; // waits for the blank page
     Course course_;
     SharedState shared_;
     Overlays overlays_;
     Workspace workspace_;
-    PlayState& play_; // is a part of shared_
-    ViewState& view_state_ = play_.view_state;
+    Services services_;
+    FileExchange files_{workspace_, services_};
 
     struct Visit {
         std::shared_ptr<Screen> screen;
@@ -240,15 +156,14 @@ class Program {
     float touch_size_ = 0; // smallest size of a touch target in pixels; 0 with a mouse
     TextState text_;
     AccessibilityTree accessibility_;
-    MainWindow window_;
+    MainWindow window_{files_};
 
     // Identifies the control that receives the keyboard input. When it changes, input is delayed for a few frames.
     struct KeyboardTarget {
         ImGuiID field = 0;
         Dialog dialog = Dialog::None;
         bool menu = false;
-        bool request_box = false;
-        bool keyboard_focus = false;
+        ShowsRun::KeyboardUse run = {};
 
         friend bool operator==(const KeyboardTarget&, const KeyboardTarget&) = default;
     };

@@ -8,21 +8,18 @@ namespace app {
 void Program::change_stack(std::size_t count, std::shared_ptr<Screen> added) {
     constexpr std::size_t kMaxDepth = 16; // each run keeps its whole history in memory
     flush_storage();
-    const auto problem = stack_.empty() ? std::nullopt : stack_.back().screen->leave();
-    open_desktop_dialog(Dialog::None); // an open file dialog was about the previous screen
+    const auto problem = stack_.empty() ? std::nullopt : top().leave();
+    files_.close_desktop_dialog(); // it was about the previous screen
     reset_for_new_screen(overlays_);
-    reset_for_new_screen(view_state_);
     stack_.resize(count);
     if (!added) added = drop_obsolete_screens();
     if (added) stack_.push_back({std::move(added), ++visit_count_});
     if (stack_.size() > kMaxDepth) stack_.erase(stack_.begin());
 
-    // The place "Play" keeps the latest simulated run, even after a lesson or an imported trace has been shown.
-    if (play_.run->place() == "play") places_["play"] = play_.run;
-    if (auto run = std::dynamic_pointer_cast<RunScreen>(stack_.back().screen)) play_.run = std::move(run);
-    if (is_on_page()) view_state_.keyboard_focus = false;
-    stack_.back().screen->enter();
     update_lecture();
+    for (const auto& service : services_)
+        service->show_screen(stack_.back().screen, is_lecturing());
+    top().enter();
     if (problem) show_error(overlays_, "error.recording", problem->message);
 }
 
@@ -38,10 +35,7 @@ void Program::update_lecture() {
             lecture_screen_ = nullptr;
         }
     }
-    if (is_lecturing() || !earlier_lecture) return;
-    earlier_lecture->lecture()->store_position(/*is_running=*/false);
-    // Otherwise a command that shows the last run would start the lecture again.
-    if (play_.run->lecture() != nullptr) play_.run = std::dynamic_pointer_cast<RunScreen>(screen_of_place("play"));
+    if (earlier_lecture && !is_lecturing()) earlier_lecture->lecture()->store_position(/*is_running=*/false);
 }
 
 // Turns presentation size on without saving it, or returns to the user's setting.
@@ -59,7 +53,7 @@ std::string Program::address() const {
 
 // Pops the obsolete screens from the top. If that empties the stack, returns the screen of their place.
 std::shared_ptr<Screen> Program::drop_obsolete_screens() {
-    while (screen().is_obsolete()) {
+    while (is_obsolete(screen())) {
         const std::string place = screen().place();
         stack_.pop_back();
         if (stack_.empty()) return screen_of_place(place);
@@ -90,7 +84,7 @@ bool Program::return_to(int visit) {
 std::shared_ptr<Screen> Program::screen_of_place(const std::string& id) {
     const auto place = std::ranges::find(places(), id, &Place::id);
     if (place == places().end()) return nullptr;
-    if (id == "play" && play_.run->place() == id) return play_.run;
+    if (!place->is_kept) return place->make_screen(workspace_);
     if (!places_.contains(id)) places_[id] = place->make_screen(workspace_);
     return places_[id];
 }
@@ -109,9 +103,10 @@ void Program::open_page(const std::string& parameter) {
 const CourseItem* Program::next_item() const {
     if (is_lecturing()) return nullptr;
     const auto list = std::find_if(stack_.rbegin(), stack_.rend(),
-                                   [](const Visit& earlier) { return earlier.screen->item() == nullptr; });
-    const Topic* topic = list == stack_.rend() ? nullptr : list->screen->topic();
-    return screen().item() == nullptr ? nullptr : course_.after(screen().item(), topic);
+                                   [](const Visit& earlier) { return item_of(*earlier.screen) == nullptr; });
+    const auto* listing = list == stack_.rend() ? nullptr : list->screen->as<ListsItems>();
+    const Topic* topic = listing != nullptr ? listing->topic() : nullptr;
+    return item_of(screen()) == nullptr ? nullptr : course_.after(item_of(screen()), topic);
 }
 
 void Program::handle(const NavigationAction& action) {
@@ -126,10 +121,10 @@ void Program::handle(const NavigationAction& action) {
                    [&](const ShowPlace& place) { open_page("place=" + place.id); },
                    // Learn and Teach open the topics that exist, so only an unknown one arrives here.
                    [&](const ShowTopic& topic) { show_error(overlays_, "error.link_part", "topic=" + topic.id); },
-                   [&](ShowRun) { push(play_.run); },
+                   [&](const ShowPage& page) { open_page(page.parameter); },
                    [&](OpenNextItem) {
                        if (const CourseItem* next = next_item()) return apply(course_.action_to_open(*next, 0));
-                       const bool returns = screen().item() == nullptr || is_lecturing();
+                       const bool returns = item_of(screen()) == nullptr || is_lecturing();
                        apply(returns ? Action(GoBack{}) : ShowPlace{screen().place()});
                    },
                    [&](HandOverRun) {

@@ -6,6 +6,7 @@
 #include "app/framework/share_link.h"
 #include "app/framework/user_json.h"
 #include "app/play/files/open_link.h"
+#include "app/play/files/start_actions.h"
 #include "app/program/features.h"
 #include "app/system/assets.h"
 #include "app/system/file_system.h"
@@ -128,7 +129,7 @@ std::variant<Startup, std::string> prepare_startup(StartupRequest request) {
     startup.lacks_user_folder = !request.picture && folders.state.empty();
     startup.settings = stored_settings(folders, startup.languages, request);
     startup.saved_settings = startup.settings;
-    startup.is_embedded = request.is_embedded;
+    startup.platform.is_embedded = request.is_embedded;
     startup.run_before_reload = request.run_before_reload;
 
     if (const StartupError error = choose_first_screen(startup, request)) return *error;
@@ -138,6 +139,25 @@ std::variant<Startup, std::string> prepare_startup(StartupRequest request) {
         !request.file && !request.step && !request.at && !request.is_embedded && carried_file(startup.assets).empty();
     startup.offers_last_run = (!request.file || !startup.page.empty()) && !request.picture;
     return startup;
+}
+
+Action take_opening_action(Startup& startup) {
+    if (startup.page == "place=play") return OpenPlay{{}, startup.run_before_reload};
+    if (!startup.page.empty()) return ShowPage{startup.page};
+    if (startup.opening) return *startup.opening;
+    if (startup.lesson)
+        return OpenFirstFile{{}, std::make_shared<OpenedFile>(std::move(*startup.lesson)), startup.file};
+    if (startup.at) startup.scenario.now.reset();
+    return OpenFirstFile{{}, std::make_shared<OpenedFile>(std::move(startup.scenario)), startup.file};
+}
+
+Actions actions_after_opening(const Startup& startup) {
+    Actions actions{AddRecentFile{{}, startup.file}};
+    if (!startup.screen_parameters.empty()) actions.emplace_back(ApplyLinkParameters{{}, startup.screen_parameters});
+    if (startup.step) actions.emplace_back(GoToStep{*startup.step});
+    if (startup.at) actions.emplace_back(PauseAt{{}, *startup.at});
+    if (startup.question) actions.emplace_back(AskWhyNot{startup.question});
+    return actions;
 }
 
 } // namespace app

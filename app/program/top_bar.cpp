@@ -7,8 +7,6 @@
 #include "app/framework/ui/cards.h"
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
-#include "app/play/ui/play_state.h"
-#include "app/play/ui/shared/command_items.h"
 #include "app/program/features.h"
 
 namespace app {
@@ -17,43 +15,6 @@ namespace {
 constexpr float kPi = std::numbers::pi_v<float>;
 
 // --- Menus ---
-
-void view_items(const Style& style, const MenuContext& context, Actions& actions) {
-    const Settings& settings = context.window.settings;
-    const auto item = [&](Command command, std::optional<bool> checked = {}) {
-        command_item(style, context.commands, command, actions, {.checked = checked.value_or(false)});
-        if (checked) mark_item_on(*checked);
-    };
-    if (context.window.has_full_screen) item(Command::FullScreen);
-    item(Command::Present, settings.presenting);
-    item(Command::TogglePanels, settings.panels_hidden);
-    item(Command::ShowTimeline, settings.timeline);
-    if (const Submenu menu(style, style.imgui_label("logs.show_logs", "view_logs")); menu)
-        log_view_items(style, context.commands, actions);
-    menu_separator();
-    command_item(style, context.commands, Command::Theme, actions);
-    item(Command::PointerHalo, settings.pointer_halo);
-    item(Command::PressedKeys, settings.pressed_keys);
-    item(Command::ReducedMotion, settings.reduced_motion);
-    item_tooltip(style, style.text("help.reduced_motion"));
-    menu_separator();
-    for (const Command command : {Command::TextLarger, Command::TextSmaller, Command::TextNormal})
-        item(command);
-}
-
-void file_items(const Style& style, const MenuContext& context, Actions& actions) {
-    command_item(style, context.commands, Command::Open, actions);
-    recent_submenu(style, context.window.recent_files, play_state(context.workspace).autosave.earlier(), actions);
-    for (const Command command :
-         {Command::Save, Command::SaveAs, Command::SaveLesson, Command::SaveWebPage, Command::CopyRun, Command::Paste})
-        command_item(style, context.commands, command, actions);
-}
-
-void share_items(const Style& style, const MenuContext& context, Actions& actions) {
-    if (context.window.can_share) command_item(style, context.commands, Command::ShareView, actions);
-    for (const Command command : {Command::Export, Command::ExportStage, Command::Film})
-        command_item(style, context.commands, command, actions);
-}
 
 std::string place_label(const Style& style, const Place& place) {
     return style.imgui_label("place." + place.id, "place_" + place.id);
@@ -65,20 +26,13 @@ void main_menu_items(const Style& style, const MenuContext& context, const TopBa
             menu_rows(style, {{place_label(style, place), ShowPlace{place.id}}}, actions);
         menu_separator();
     }
-    command_item(style, context.commands, Command::Palette, actions);
-    if (const Submenu menu(style, style.imgui_label("menu.file", "file")); menu) file_items(style, context, actions);
-    const char* const sharing_key = context.window.can_share ? "menu.sharing" : "menu.exports";
-    if (const Submenu menu(style, style.imgui_label(sharing_key, "sharing")); menu)
-        share_items(style, context, actions);
-    if (const Submenu menu(style, style.imgui_label("menu.view", "view")); menu) view_items(style, context, actions);
-    const std::string language = std::string(style.languages.next_after(style.language).name()) + "###menu.language";
-    command_item(style, context.commands, Command::Language, actions, {.label = language});
-    command_item(style, context.commands, Command::Help, actions);
+    for (const auto& service : context.services)
+        service->main_menu_items(style, context.window, actions);
 }
 
 // Adds menu rows that lead to the page that lists the screen, and to the other items on the same subject.
 void course_items(const Style& style, const MenuContext& context, const Screen& screen, Actions& actions) {
-    const Topic* topic = context.window.course.topic_of(screen.item());
+    const Topic* topic = context.window.course.topic_of(item_of(screen));
     if (topic == nullptr) {
         if (screen.place() != "play") {
             menu_rows(style, {{style.imgui_label("place." + screen.place(), "to_place"), ShowPlace{screen.place()}}},
@@ -87,12 +41,12 @@ void course_items(const Style& style, const MenuContext& context, const Screen& 
         return;
     }
     std::vector<MenuRow> related;
-    for (const CourseItem* item : topic->section_of(screen.item())->items) {
+    for (const CourseItem* item : topic->section_of(item_of(screen))->items) {
         const Card card = card_of(style, context.window.course, *item);
         const std::string kind = card.caption.substr(0, card.caption.find(" · "));
         const std::string text = kind + " · " + card.title;
         related.push_back({ellipsize(text, ImGui::GetIO().DisplaySize.x - 6 * style.em) + "###" + card.id,
-                           card.actions.front(), item == screen.item()});
+                           card.actions.front(), item == item_of(screen)});
     }
     const std::string label =
         style.catalog.fill("course.to_topic", {{"topic", std::string(style.text("topic." + topic->id))}});
@@ -227,7 +181,8 @@ void lecture_track(const Style& style, const Screen& screen) {
     };
     for (std::size_t item = 0; item < count; ++item)
         fill(item, 1, item < index ? style.theme.muted_text : style.theme.ring_track);
-    if (index < count) fill(index, screen.fraction_done(), style.theme.muted_text);
+    const auto* steps = screen.as<HasLectureSteps>();
+    if (index < count) fill(index, steps != nullptr ? steps->fraction_done() : 1, style.theme.muted_text);
 }
 
 // The arrows beside the track do what the keys of a clicker do.

@@ -15,7 +15,7 @@ struct TopBarPlan {
     bool has_buttons = true; // for language, theme and help
     bool has_places = true;
     bool can_go_back = false;
-    std::string_view run_request = {}; // see Screen::run_request
+    std::string_view run_request = {}; // see RequestsRun
     float extra_width = 0;             // of that button, or of the indicator of a lecture
 
     bool has_second_row() const { return height > row_height; }

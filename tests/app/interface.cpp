@@ -40,6 +40,12 @@ const ImGuiWindow* window_of(std::string_view id) {
     return nullptr;
 }
 
+std::string describe(app::Dialog dialog) {
+    if (const auto of_play = dialog.as<app::PlayDialog>())
+        return "PlayDialog " + std::to_string(static_cast<int>(*of_play));
+    return "Dialog " + std::to_string(dialog.as<app::Dialog::Common>().value());
+}
+
 std::vector<sim::TimedInput> inputs_of(const app::Session& session) {
     return session.run().inputs(session.position().branch).to_vector();
 }
@@ -174,9 +180,8 @@ Interface::Interface(Setup setup)
                      .file = setup.lesson.empty() ? std::string() : lesson_path(setup.lesson),
                      .scenario = std::move(setup.scenario),
                      .offers_last_run = setup.offers_last_run,
-                     .paint_png = {},
-                     .film_writer_factory = std::move(setup.film_writer_factory),
-                     .open_desktop_dialog = std::move(setup.open_desktop_dialog),
+                     .platform = {.film_writer_factory = std::move(setup.film_writer_factory),
+                                  .open_desktop_dialog = std::move(setup.open_desktop_dialog)},
                      .may_resume = setup.may_resume,
                      .page = setup.page,
                      .lesson = std::move(lesson),
@@ -232,6 +237,11 @@ void Interface::run_frame() {
 void Interface::apply(const app::Action& action) {
     program_->apply(action);
     run_frames_after_input(3);
+}
+
+bool Interface::is_finished() const {
+    const auto* item = program_->screen().as<app::PlaysItem>();
+    return item != nullptr && item->is_finished();
 }
 
 void Interface::run_frames_after_input(int count) {
@@ -367,12 +377,11 @@ void Interface::wheel(render::Point at, float steps) {
 }
 
 render::Point Interface::on_stage(const render::Target& target) {
-    const app::FrameMemory& memory = program_->memory();
-    for (const render::HitArea& area : memory.stage.hits) {
+    for (const render::HitArea& area : memory().stage.hits) {
         if (area.target != target) continue;
         const render::Point middle =
             area.rect ? area.rect->center() : render::Point{(area.a.x + area.b.x) / 2, (area.a.y + area.b.y) / 2};
-        return middle + memory.stage_corner;
+        return middle + memory().stage_corner;
     }
     ADD_FAILURE() << "the target is not on the stage";
     return {};

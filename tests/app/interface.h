@@ -12,6 +12,9 @@
 #include <string_view>
 #include <vector>
 
+#include "app/play/session/play_overlays.h"
+#include "app/play/session/run_actions.h"
+#include "app/play/ui/run_screen.h"
 #include "app/program/program.h"
 #include "render/scene/geometry.h"
 
@@ -77,6 +80,9 @@ void seek_to(app::Session& session, sim::Time at);
 // Returns the ImGui window with this id, such as "###timeline", or nullptr if it is not shown.
 const ImGuiWindow* window_of(std::string_view id);
 
+// Names a dialog for the message of a failure.
+std::string describe(app::Dialog dialog);
+
 // Returns all inputs of the current branch, from the beginning of the run.
 std::vector<sim::TimedInput> inputs_of(const app::Session& session);
 
@@ -88,11 +94,19 @@ class Interface {
     ~Interface();
 
     app::Program& program() { return *program_; }
-    app::Session& session() { return program_->session(); }
+    // The run that is shown, or was shown last, and its parts.
+    app::RunScreen& run() const { return *play().run; }
+    app::Session& session() const { return run().document().session(); }
+    const app::LessonPlayer* lesson() const { return run().lesson(); }
+    const app::PanelData& data() const { return run().data(); }
+    const app::FrameMemory& memory() const { return run().memory(); }
+    const app::Autosave& autosave() const { return play().autosave; }
     const sim::World& world() { return session().world(); }
     const app::Overlays& overlays() const { return program_->overlays(); }
-    const app::ViewState& view_state() const { return program_->view_state(); }
-    const app::RunScreen& run() const { return program_->run(); }
+    const app::ViewState& view_state() const { return play().view_state; }
+    // These two concern the item of the course that the screen plays; see app::PlaysItem.
+    const app::CourseItem* course_item() const { return app::item_of(program_->screen()); }
+    bool is_finished() const;
     // Applies the action as if a panel had requested it, and draws a few frames.
     void apply(const app::Action& action);
     const std::filesystem::path& folder() const { return folder_; }
@@ -158,6 +172,7 @@ class Interface {
     const std::vector<Item>& items() const { return items_; }
 
   private:
+    app::PlayState& play() const { return app::play_state(program_->workspace()); }
     const Item* find(std::string_view id) const;
     void run_frame();
     // Draws frames, and skips to the end of any step animation that the input has begun. A test that watches the

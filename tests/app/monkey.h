@@ -47,7 +47,7 @@ class Monkey {
     }
 
     render::Point random_target() {
-        const auto& memory = ui_.program().memory();
+        const auto& memory = ui_.memory();
         if (memory.stage.hits.empty()) return random_point();
         return ui_.on_stage(memory.stage.hits[random_below(memory.stage.hits.size())].target);
     }

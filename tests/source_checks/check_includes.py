@@ -40,13 +40,13 @@ APP = {
     "app/homework": [*BASE, "app/practice"],
     "app/teach": BASE,
     "app/pages": BASE,
-    "app/program": BASE,
+    "app/program": ["app/system", "app/framework"],
     "app/platform": [*BASE, "app/program"],
     "app/cli": [*BASE, "app/lab", "app/practice", "app/homework"],
 }
 # The subfolders of app/play, from the lowest to the highest. Each may include those before it.
 PLAY = ["text", "session", "panel_data", "lesson", "commands", "files",
-        "ui/shared", "ui/side_panel", "ui/stage", "ui/timeline", "ui/dialogs", "ui/lesson", "ui"]
+        "ui/shared", "ui/side_panel", "ui/stage", "ui/timeline", "ui/dialogs", "ui/lesson", "ui", "ui/feature"]
 for position, subfolder in enumerate(PLAY):
     APP[f"app/play/{subfolder}"] = APP["app/play"] + [f"app/play/{lower}" for lower in PLAY[:position]]
 for folder_of_app, lower_folders in APP.items():
@@ -55,8 +55,13 @@ for folder_of_app, lower_folders in APP.items():
 SCREENS = [f"{folder}/ui" for folder in APP] + ["app/pages"]
 UI = [*SCREENS, "app/program", "app/platform"]
 SYSTEM = ["app/system/os", "app/platform/desktop/os"]
-# A scenario may embed a trace, and a trace is opened as a scenario.
-UPWARD_INCLUDES = {("raft/file/scenario/scenario.cpp", "raft/file/import/trace_json.h")}
+UPWARD_INCLUDES = {
+    # A scenario may embed a trace, and a trace is opened as a scenario.
+    ("raft/file/scenario/scenario.cpp", "raft/file/import/trace_json.h"),
+    # The program reads its first file or link before it has a window, and so before the features are set up.
+    ("app/program/startup.cpp", "app/play/files/open_link.h"),
+    ("app/program/startup.cpp", "app/play/files/start_actions.h"),
+}
 
 # Standard headers that only app/ may include.
 ONLY_IN_APP = {"chrono", "thread", "random", "fstream", "iostream", "filesystem", "unordered_map", "unordered_set",

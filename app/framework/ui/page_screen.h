@@ -25,7 +25,7 @@ struct PageContext {
     std::string text(const lesson::Texts& texts) const { return localized_text(texts, style.language); }
 };
 
-class PageScreen : public Screen {
+class PageScreen : public Screen, public ShowsStoredWork {
   public:
     using Screen::Screen;
 

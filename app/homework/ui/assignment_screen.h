@@ -12,7 +12,7 @@ struct ResumeFromHandIn : ScreenAction {
     practice::HandIn hand_in;
 };
 
-class AssignmentScreen final : public PageScreen {
+class AssignmentScreen final : public PageScreen, public HasOwnCommands {
   public:
     AssignmentScreen(const Workspace& workspace, std::shared_ptr<AssignmentWork> work)
         : PageScreen(workspace), work_(std::move(work)) {}

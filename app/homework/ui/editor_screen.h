@@ -9,7 +9,7 @@
 
 namespace app {
 
-class EditorScreen final : public PageScreen {
+class EditorScreen final : public PageScreen, public HasOwnCommands {
   public:
     // `editor` belongs to the workspace's Teaching.
     EditorScreen(const Workspace& workspace, UndoableEditor& editor)

@@ -7,7 +7,7 @@
 
 namespace app {
 
-class MarksScreen final : public PageScreen {
+class MarksScreen final : public PageScreen, public Animated {
   public:
     // `job` belongs to the workspace's Teaching.
     MarksScreen(const Workspace& workspace, MarkingJob& job)

@@ -8,7 +8,7 @@
 
 namespace app {
 
-class NewChallengeScreen final : public PageScreen {
+class NewChallengeScreen final : public PageScreen, public Animated, public HasOwnCommands {
   public:
     // The challenge begins at the session's current moment.
     NewChallengeScreen(const Workspace& workspace, const Session& session);

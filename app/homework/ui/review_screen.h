@@ -8,7 +8,7 @@
 
 namespace app {
 
-class ReviewScreen final : public PageScreen {
+class ReviewScreen final : public PageScreen, public Animated {
   public:
     // `job` belongs to the workspace's Teaching, and must have the row.
     ReviewScreen(const Workspace& workspace, MarkingJob& job, const ReviewWork& position)
@@ -20,7 +20,7 @@ class ReviewScreen final : public PageScreen {
     bool is_obsolete() const override;
     void enter() override;
     void tick(const Style& style, double seconds) override;
-    double seconds_until_change() const override { return playback_.is_moving() ? 0 : Screen::seconds_until_change(); }
+    double seconds_until_change() const override { return playback_.is_moving() ? 0 : kNoChange; }
 
     // Is set if the task is a challenge in which the student has made moves.
     const std::optional<ChallengePlayer>& run() const { return run_; }

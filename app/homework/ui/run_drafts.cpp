@@ -2,6 +2,8 @@
 
 #include "app/homework/teaching.h"
 #include "app/homework/ui/new_challenge_screen.h"
+#include "app/play/session/play_overlays.h"
+#include "app/play/session/run_actions.h"
 #include "app/play/ui/dialogs/save_lesson_dialog.h"
 #include "app/play/ui/play_state.h"
 #include "app/play/ui/run_screen.h"
@@ -49,7 +51,7 @@ void take_over_lesson_draft(TeachingFile& teaching, Document& document, const st
 Actions continue_lesson_draft(const Workspace& workspace, const std::string& key) {
     TeachingFile& teaching = teaching_file_of(workspace);
     Document& last = play_state(workspace).run->document();
-    if (last.lesson_draft().key == key) return {ShowRun{}, ShowDialog{Dialog::SaveLesson}};
+    if (last.lesson_draft().key == key) return {ShowRun{}, ShowDialog{PlayDialog::SaveLesson}};
     if (!teaching.lessons.contains(key)) return {};
     const auto read = file::read_scenario(teaching.lessons.at(key).run);
     if (const auto* problem = std::get_if<file::Problem>(&read)) return {report_unreadable_draft(workspace, *problem)};
@@ -59,7 +61,7 @@ Actions continue_lesson_draft(const Workspace& workspace, const std::string& key
     document.session().show_as_saved(run.now.value_or(0));
     take_over_lesson_draft(teaching, document, key);
     return {PushScreen{std::make_shared<RunScreen>(workspace, std::move(document), nullptr)},
-            ShowDialog{Dialog::SaveLesson}};
+            ShowDialog{PlayDialog::SaveLesson}};
 }
 
 // The user may have come back to the run of a draft through its recording. That must not begin a second draft.
@@ -78,7 +80,7 @@ void recognize_lesson_draft(TeachingFile& teaching, Document& document) {
 bool apply_run_draft_action(const Workspace& workspace, const Action& action, Actions& consequences) {
     TeachingFile& teaching = teaching_file_of(workspace);
     Document& document = play_state(workspace).run->document();
-    if (const auto* show = action.get_if<ShowDialog>(); show != nullptr && show->dialog == Dialog::SaveLesson)
+    if (const auto* show = action.get_if<ShowDialog>(); show != nullptr && show->dialog == PlayDialog::SaveLesson)
         recognize_lesson_draft(teaching, document);
 
     if (const auto* challenge = action.get_if<ContinueChallengeDraft>()) {

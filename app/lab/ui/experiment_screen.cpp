@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "app/framework/ui/cards.h"
+#include "app/framework/ui/key_input.h"
 #include "app/framework/ui/menu_items.h"
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
@@ -13,7 +14,6 @@
 #include "app/lab/ui/setting_controls.h"
 #include "app/play/session/run_actions.h"
 #include "app/play/text/spoken_text.h"
-#include "app/play/ui/shared/shortcuts.h"
 #include "raft/lab/trials_csv.h"
 #include "render/scene/draw.h"
 #include "render/timeline/timeline_scene.h"

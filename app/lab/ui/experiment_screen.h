@@ -7,7 +7,11 @@
 
 namespace app {
 
-class ExperimentScreen final : public Screen {
+class ExperimentScreen final : public Screen,
+                               public Animated,
+                               public PlaysItem,
+                               public HasPicture,
+                               public HasLectureSteps {
   public:
     // `item` is what the experiment is in the course; it is null for a teacher's own.
     ExperimentScreen(const Workspace& workspace, lab::Experiment experiment, const CourseItem* item);

@@ -8,7 +8,7 @@ namespace app {
 // Opens an experiment with the settings of the run that was shown last.
 struct MeasureCluster : ScreenAction {};
 
-class LabScreen final : public Screen {
+class LabScreen final : public Screen, public ListsItems {
   public:
     using Screen::Screen;
 

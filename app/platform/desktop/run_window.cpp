@@ -13,6 +13,7 @@
 #include "app/platform/desktop/os/native_file_dialog.h"
 #include "app/platform/desktop/window.h"
 #include "app/platform/pixels.h"
+#include "app/play/ui/run_screen.h"
 #include "app/program/program.h"
 #include "app/system/exit_code.h"
 #include "app/system/file_system.h"
@@ -123,16 +124,17 @@ void run(Program& program, Window& window, os::FileDialog& file_dialog) {
 }
 
 int save_picture(Program& program, Window& window, const StartupRequest& request) {
-    if (program.lesson() != nullptr && !request.at) {
-        while (program.lesson()->phase() != LessonPlayer::Phase::Finished)
+    const RunScreen& run = *play_state(program.workspace()).run;
+    const Session& session = run.document().session();
+    if (run.lesson() != nullptr && !request.at) {
+        while (run.lesson()->phase() != LessonPlayer::Phase::Finished)
             program.apply(ContinueLesson{});
     } else {
-        if (program.session().playing()) program.apply(PlayOrPause{});
+        if (session.playing()) program.apply(PlayOrPause{});
         program.apply(GoTo{request.at.value_or(0)});
     }
     const auto moving = [&] {
-        const bool run_moves = !program.is_on_page() && program.session().is_moving();
-        return program.session().seek_target() || run_moves || program.run().is_animating();
+        return session.seek_target() || (!program.is_on_page() && session.is_moving()) || run.is_animating();
     };
     for (int frame = 0; frame < kFramesToSettle || moving(); ++frame) {
         window.wait(0);
@@ -159,9 +161,9 @@ int run_window(const StartupRequest& request) {
     Window& window = *std::get<std::unique_ptr<Window>>(opened);
 
     os::FileDialog file_dialog;
-    std::get<Startup>(startup).paint_png = paint_picture;
-    std::get<Startup>(startup).film_writer_factory = film_in_window;
-    std::get<Startup>(startup).open_desktop_dialog = [&](const FileDialogRequest& dialog_request) {
+    std::get<Startup>(startup).platform.paint_png = paint_picture;
+    std::get<Startup>(startup).platform.film_writer_factory = film_in_window;
+    std::get<Startup>(startup).platform.open_desktop_dialog = [&](const FileDialogRequest& dialog_request) {
         return file_dialog.ask(dialog_request, window.window_id());
     };
     Program program(std::get<Startup>(std::move(startup)));

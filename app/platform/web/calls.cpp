@@ -13,6 +13,7 @@
 #include "app/platform/web/browser_input.h"
 #include "app/platform/web/page.h"
 #include "app/platform/web/script.h"
+#include "app/play/ui/run_screen.h"
 #include "app/system/file_system.h"
 #include "raft/sim/logs.h"
 #include "third_party/fonts/fonts.h"
@@ -20,6 +21,10 @@
 using app::Page;
 
 namespace {
+
+const app::PlayState& play_of(Page* page) {
+    return app::play_state(page->program().workspace());
+}
 
 void show_error(Page* page, app::Notice notice) {
     page->program().apply(app::ShowNotice{std::move(notice)});
@@ -70,10 +75,10 @@ EMSCRIPTEN_KEEPALIVE void raftarium_close_menus(Page* page) {
 
 // Returns whether Escape would close or cancel anything.
 EMSCRIPTEN_KEEPALIVE bool raftarium_closes(Page* page) {
-    const app::ViewState& view_state = page->program().view_state();
+    const app::ViewState& view_state = play_of(page).view_state;
     const app::Overlays& overlays = page->program().overlays();
     const bool has_overlay =
-        overlays.dialog != app::Dialog::None || overlays.menu_open || page->program().run().layout().panels.is_revealed;
+        overlays.dialog != app::Dialog::None || overlays.menu_open || play_of(page).run->layout().panels.is_revealed;
     const bool has_focus = view_state.keyboard_focus || ImGui::GetIO().WantTextInput;
     const bool has_selection = view_state.selected || view_state.zoomed_node || view_state.compared_branch;
     const bool can_leave_page = page->program().is_on_page() && page->program().can_go_back();
@@ -119,16 +124,16 @@ EMSCRIPTEN_KEEPALIVE void raftarium_wheel(Page* page, float x, float y, bool is_
 // Returns whether the program, rather than the embedding page, handles the wheel or a vertical swipe at (x, y).
 EMSCRIPTEN_KEEPALIVE bool raftarium_uses_movement(Page* page, float x, float y, float delta_y) {
     // A touch that begins on the value of the request box drags that value instead of scrolling the page.
-    if (delta_y == 0 && page->program().memory().value.rect.contains({x, y})) return true;
-    const bool has_line_tool = page->program().view_state().line_tool != app::LineTool::None;
-    return has_line_tool || page->program().memory().is_dragging() || app::consumes_scroll({x, y}, delta_y);
+    if (delta_y == 0 && play_of(page).run->memory().value.rect.contains({x, y})) return true;
+    const bool has_line_tool = play_of(page).view_state.line_tool != app::LineTool::None;
+    return has_line_tool || play_of(page).run->memory().is_dragging() || app::consumes_scroll({x, y}, delta_y);
 }
 
 // Returns what the stage shows and where, as JSON, for tests that cannot look into a canvas. `scale` is the number of
 // canvas pixels per CSS pixel. The text is valid until the next call.
 EMSCRIPTEN_KEEPALIVE const char* raftarium_stage(Page* page, float scale) {
     using Json = nlohmann::json;
-    const app::FrameMemory& memory = page->program().memory();
+    const app::FrameMemory& memory = play_of(page).run->memory();
     const auto on_page = [&](render::Point at) { return Json::array({at.x / scale, at.y / scale}); };
     const auto on_stage = [&](render::Point at) { return on_page(at + memory.stage_corner); };
     Json stage;
@@ -137,7 +142,7 @@ EMSCRIPTEN_KEEPALIVE const char* raftarium_stage(Page* page, float scale) {
     stage["struck"] = Json::array();
     for (const render::Rect& rect : memory.stage.struck)
         stage["struck"].push_back(on_stage(rect.center()));
-    for (const sim::Server& server : page->program().session().world().servers) {
+    for (const sim::Server& server : play_of(page).run->document().session().world().servers) {
         Json node;
         if (const render::HitArea* disc = app::disc_of(memory.stage, server.node.id)) node["at"] = on_stage(disc->a);
         node["leads"] = server.up && server.node.role == raft::Role::Leader;
@@ -152,7 +157,7 @@ EMSCRIPTEN_KEEPALIVE const char* raftarium_stage(Page* page, float scale) {
 
 // Returns whether Tab currently moves between the program's controls.
 EMSCRIPTEN_KEEPALIVE bool raftarium_uses_tab(Page* page) {
-    const app::ViewState& view_state = page->program().view_state();
+    const app::ViewState& view_state = play_of(page).view_state;
     const app::Overlays& overlays = page->program().overlays();
     return overlays.dialog != app::Dialog::None || overlays.menu_open || view_state.keyboard_focus ||
            page->program().is_on_page() || ImGui::GetIO().WantTextInput;
@@ -252,22 +257,22 @@ EMSCRIPTEN_KEEPALIVE const char* raftarium_merge(Page* page, const char* path, c
     return merged.c_str();
 }
 
-// See Program::run_for_reload. The text is valid until the next call.
+// See app::run_for_reload. The text is empty on other screens than Play, and is valid until the next call.
 EMSCRIPTEN_KEEPALIVE const char* raftarium_run_for_reload(Page* page) {
     static std::string run;
-    run = page->program().run_for_reload();
+    run = page->program().address() == "place=play" ? app::run_for_reload(page->program().workspace()) : "";
     return run.c_str();
 }
 
 // Returns whether the screen asks the user to save a file, because its work cannot be stored.
 EMSCRIPTEN_KEEPALIVE bool raftarium_has_unstored_work(Page* page) {
-    const auto warning = page->program().screen().storage_warning();
+    const auto warning = app::storage_warning_of(page->program().screen());
     return page->program().storage().is_failing() && warning && warning->save;
 }
 
 // Called when the user has done something that the browser cannot store.
 EMSCRIPTEN_KEEPALIVE void raftarium_not_kept(Page* page) {
-    if (page->program().screen().storage_warning()) return;
+    if (app::storage_warning_of(page->program().screen())) return;
     show_error(page, {.is_error = true, .key = "error.browser_keeps_nothing", .values = {}});
 }
 

@@ -10,6 +10,7 @@
 #include "app/platform/web/browser_film_writer.h"
 #include "app/platform/web/browser_glyphs.h"
 #include "app/platform/web/script.h"
+#include "app/play/ui/run_screen.h"
 #include "raft/core/reflection.h"
 
 namespace app {
@@ -40,17 +41,17 @@ std::variant<std::unique_ptr<Page>, std::string> Page::open(const StartupRequest
     auto prepared = prepare_startup(request);
     if (auto* error = std::get_if<std::string>(&prepared)) return std::move(*error);
     auto& startup = std::get<Startup>(prepared);
-    startup.paint_png = paint_picture;
-    startup.film_writer_factory = film_in_page;
-    startup.film_kinds = film_kinds_in_page;
-    startup.open_desktop_dialog = script::open_file_dialog;
-    startup.share = script::share;
-    startup.open_clipboard = script::open_copied;
-    startup.fetch_blank_page = script::fetch_blank_page;
+    startup.platform.paint_png = paint_picture;
+    startup.platform.film_writer_factory = film_in_page;
+    startup.platform.film_kinds = film_kinds_in_page;
+    startup.platform.open_desktop_dialog = script::open_file_dialog;
+    startup.platform.share = script::share;
+    startup.platform.open_clipboard = script::open_copied;
+    startup.platform.fetch_blank_page = script::fetch_blank_page;
     startup.may_resume = false; // a closed tab looks like a crash, and a reload has the address
-    startup.downloads_files = true;
-    startup.has_full_screen = script::has_full_screen();
-    startup.has_reading_pages = script::has_reading_pages();
+    startup.platform.downloads_files = true;
+    startup.platform.has_full_screen = script::has_full_screen();
+    startup.platform.has_reading_pages = script::has_reading_pages();
     return std::unique_ptr<Page>(new Page(std::move(startup)));
 }
 
@@ -98,13 +99,15 @@ void Page::update_page() {
     if (text != screen_reader_text_) script::announce(text.status, text.notice);
     screen_reader_text_ = std::move(text);
     announce_focus();
-    if (program_.screen().needs_persistent_storage() && !has_requested_storage_) {
+    const auto* work = program_.screen().as<ShowsStoredWork>();
+    if (work != nullptr && work->needs_persistent_storage() && !has_requested_storage_) {
         has_requested_storage_ = true;
         script::request_persistent_storage();
     }
     // A link that has opened a run stays in the address until the user changes that run.
+    const Document& document = play_state(program_.workspace()).run->document();
     Location location{program_.address(), program_.visit(),
-                      program_.lesson() == nullptr ? program_.session().version() : 0};
+                      document.lesson() == nullptr ? document.session().version() : 0};
     if (location != location_) script::set_location(location.parameters, location.visit);
     location_ = std::move(location);
 }
@@ -122,7 +125,7 @@ void Page::go(const std::string& link, int visit) {
 
 // Tells screen readers about a change of the focus, the selection or the question.
 void Page::announce_focus() {
-    const ViewState& view_state = program_.view_state();
+    const ViewState& view_state = play_state(program_.workspace()).view_state;
     const render::Catalog& catalog = program_.catalog();
     const AccessibleNode* control = program_.accessibility().focused();
     Focus current{.target = view_state.keyboard_focus && view_state.hovered ? view_state.hovered : view_state.selected,

@@ -9,6 +9,7 @@
 #include "app/play/lesson/lesson_actions.h"
 #include "app/play/panel_data/branch_data.h"
 #include "app/play/session/branch_tree.h"
+#include "app/play/session/play_overlays.h"
 #include "app/play/session/run_actions.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/transfer_obstacle.h"
@@ -26,9 +27,9 @@ Outcome only_if(bool available, Action action, std::string_view why_not) {
     return available ? Outcome{{std::move(action)}} : unavailable(why_not);
 }
 
-template <Dialog kDialog>
+template <auto kDialog>
 Outcome open_or_close(const CommandState& state) {
-    return {{ShowDialog{state.overlays.dialog == kDialog ? Dialog::None : kDialog}}};
+    return {{ShowDialog{state.overlays.dialog == kDialog ? Dialog() : kDialog}}};
 }
 
 // Presses the highlighted button. In a run without a lesson, that is the one on the card of a message, or Next if the
@@ -66,13 +67,13 @@ Outcome go_forward(const CommandState& state) {
 }
 
 Outcome go_backward(const CommandState& state) {
-    if (state.overlays.dialog == Dialog::ShowOfHands) return {{ShowDialog{Dialog::None}}};
+    if (state.overlays.dialog == PlayDialog::ShowOfHands) return {{ShowDialog{Dialog::None}}};
     if (steps_freely(state)) return previous_event(state);
     return state.is_repeat ? Outcome{} : lesson_back(state);
 }
 
 Outcome show_of_hands(const CommandState& state) {
-    return only_if(state.lesson != nullptr && state.lesson->is_asking(), ShowDialog{Dialog::ShowOfHands},
+    return only_if(state.lesson != nullptr && state.lesson->is_asking(), ShowDialog{PlayDialog::ShowOfHands},
                    "keys.why_no_question");
 }
 
@@ -310,7 +311,7 @@ Outcome go_to_cause(const CommandState& state) {
 }
 
 Outcome save_as_lesson(const CommandState& state) {
-    return only_if(!state.has_lesson, ShowDialog{Dialog::SaveLesson}, "keys.why_lesson_open");
+    return only_if(!state.has_lesson, ShowDialog{PlayDialog::SaveLesson}, "keys.why_lesson_open");
 }
 
 // Closes or ends what was opened last.
@@ -359,7 +360,7 @@ constexpr auto kCommands = std::to_array<CommandInfo>({
      previous_of_kind,
      Repeats,
      "Shift → ←"},
-    {Command::RunUntil, {Key::U}, "keys.run_until", "steps.run_until", open_or_close<Dialog::RunUntil>},
+    {Command::RunUntil, {Key::U}, "keys.run_until", "steps.run_until", open_or_close<PlayDialog::RunUntil>},
     {Command::Start, {Key::Home}, "keys.start", "menu.to_start", go_to_start},
     {Command::End, {Key::End}, "keys.end", "menu.to_end", go_to_end},
     {Command::Slower, {Key::LeftBracket}, "keys.speed", "menu.slower", slower, Repeats, "[  ]"},
@@ -393,14 +394,14 @@ constexpr auto kCommands = std::to_array<CommandInfo>({
     {Command::Request, {Key::C}, "keys.request", "menu.ask", always<FocusRequestBox>, ChangesCluster},
     {Command::Heal, {Key::H}, "keys.heal", "faults.heal", heal, ChangesCluster},
     {Command::AddServer, {shift(Key::J)}, "keys.add_server", "menu.add_server", add_server, ChangesCluster},
-    {Command::Timing, {ctrl(Key::T)}, "keys.timing", "menu.timing", open_or_close<Dialog::Timing>, ChangesCluster},
+    {Command::Timing, {ctrl(Key::T)}, "keys.timing", "menu.timing", open_or_close<PlayDialog::Timing>, ChangesCluster},
     {Command::NewCluster,
      {ctrl(Key::N)},
      "keys.new_cluster",
      "menu.new_cluster",
-     open_or_close<Dialog::NewCluster>,
+     open_or_close<PlayDialog::NewCluster>,
      WorksOnPages},
-    {Command::BreakIt, {Key::X}, "keys.break_it", "menu.break_it", open_or_close<Dialog::BreakIt>, WorksOnPages},
+    {Command::BreakIt, {Key::X}, "keys.break_it", "menu.break_it", open_or_close<PlayDialog::BreakIt>, WorksOnPages},
     {Command::Undo, {ctrl(Key::Z)}, "keys.undo", "menu.undo", undo, WorksOnPages},
     {Command::Redo, {ctrl(Key::Y), ctrl(shift(Key::Z))}, "keys.redo", "menu.redo", redo},
     {Command::NextBranch, {Key::F}, "keys.next_future", "", next_branch},
@@ -461,7 +462,7 @@ constexpr auto kCommands = std::to_array<CommandInfo>({
     {Command::ReducedMotion, {}, "", "menu.less_motion", always<ToggleReducedMotion>, WorksOnPages},
     {Command::ShowTimeline, {}, "", "menu.timeline", always<ToggleTimeline>, WorksOnPages},
     {Command::ExportStage, {}, "", "menu.export_stage", open_or_close<Dialog::ExportStage>},
-    {Command::Film, {}, "", "menu.film", open_or_close<Dialog::Film>},
+    {Command::Film, {}, "", "menu.film", open_or_close<PlayDialog::Film>},
     {Command::EveryMessage, {}, "", "panel.every_message", always<ToggleMinorEvents>},
     {Command::SlowMotion, {}, "", "menu.slow_motion", always<ToggleSlowMotion>},
 });

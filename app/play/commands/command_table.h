@@ -106,6 +106,24 @@ enum class Command : std::uint8_t {
 };
 inline constexpr std::size_t kCommandCount = static_cast<std::size_t>(Command::SlowMotion) + 1;
 
+// A role of a page (app/framework/ui/screen_roles.h) that has contents of its own.
+class HasOwnCommands {
+  public:
+    HasOwnCommands() = default;
+    HasOwnCommands(const HasOwnCommands&) = delete;
+    HasOwnCommands& operator=(const HasOwnCommands&) = delete;
+    virtual ~HasOwnCommands() = default;
+
+    // Returns the commands, such as Save, that apply to those contents instead of the last run.
+    virtual std::vector<Command> own_commands() const = 0;
+};
+
+// The subject of a notice that says why a command is unavailable. It disappears when that reason no longer holds.
+struct Refusal {
+    Command command{};
+    std::size_t digit = 0; // see CommandState
+};
+
 // The state that the outcome of a command depends on.
 struct CommandState {
     const Session& session;
@@ -124,7 +142,7 @@ struct CommandState {
     PanelPlacement panels = {};
     bool is_dragging = false;                         // the user is drawing a line on the stage, or dragging the value
     bool is_repeat = false;                           // the key is being held down
-    std::vector<Command> page_commands = {};          // see Screen::own_commands
+    std::vector<Command> page_commands = {};          // see HasOwnCommands
     const history::MessageJourney* message = nullptr; // of the card that the user has opened
     bool is_presenting = false;
     bool is_in_lecture = false; // the screen is an item of a lecture, or a run that was opened from one

@@ -1,5 +1,5 @@
 // The actions that open another run, or save or export the one that was shown last. They work on every screen, so
-// Program handles them.
+// PlayService handles them.
 #pragma once
 
 #include <string>
@@ -16,6 +16,7 @@ namespace app {
 
 // --- Opening ---
 
+struct ShowRun {};     // Returns from a page to the run that was shown last.
 struct CreateCluster { // opens a new run
     sim::Config config;
     int loss_percent = 0; // message loss from the start of the run
@@ -56,9 +57,6 @@ struct CancelSearch {};
 
 // --- Saving and exporting ---
 
-struct SaveScenario {
-    std::string path;
-};
 struct CopyRun {};  // Copies the run as text, with all its branches.
 struct RecordFilm { // .mp4, .webm or .gif
     std::string path;
@@ -70,9 +68,9 @@ struct RecordFilm { // .mp4, .webm or .gif
 struct StopFilm {};   // Cancels the recording without writing a file.
 struct ReadLesson {}; // Opens or saves the reading page of the lesson.
 
-using RunAction = std::variant<CreateCluster, PlayOn, OpenPausedRun, WatchRun, WatchLesson, ContinueLastRun,
+using RunAction = std::variant<ShowRun, CreateCluster, PlayOn, OpenPausedRun, WatchRun, WatchLesson, ContinueLastRun,
                                ContinueEarlierRun, ReplayWithRuleToggled, ReplayWithFlaws, ShowWhatBreaks, CancelSearch,
-                               SaveScenario, CopyRun, RecordFilm, StopFilm, ReadLesson>;
+                               CopyRun, RecordFilm, StopFilm, ReadLesson>;
 template <AlternativeOf<RunAction> T>
 inline constexpr bool kIsAction<T> = true;
 

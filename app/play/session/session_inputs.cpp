@@ -1,6 +1,7 @@
 // The parts of Session that add the user's inputs to the run, and make them undoable.
 #include <algorithm>
 
+#include "app/play/session/play_overlays.h"
 #include "app/play/session/session.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/input_group.h"
@@ -95,7 +96,7 @@ Session::Result Session::handle(const ApplyInputs& action) {
     // If nothing later was simulated yet, only scripted inputs are abandoned and the past does not change.
     return Notice{.key = in_past ? "app.future_cut" : "app.plan_left",
                   .values = {{"count", std::to_string(later_actions)}},
-                  .offer = Notice::Offer::ReplacedBranch};
+                  .subject = OfferedBranch::Replaced};
 }
 
 Session::Result Session::handle(AddServer) {

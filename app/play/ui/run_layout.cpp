@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "app/play/session/play_overlays.h"
 #include "app/play/text/trace_text.h"
 #include "app/play/ui/responsive_layout.h"
 #include "app/play/ui/run_notice.h"
@@ -106,7 +107,7 @@ void LayoutBuilder::plan_lesson_card(bool is_panel_revealed) {
     CardSpace space{size_.x, size_.y};
     if (is_beside) space = {std::round(kWidthFraction * size_.x), size_.y - height_of_fixed_strips(), true};
     LessonRegionPlan plan{.is_beside_stage = is_beside, .card = caches_.lesson_card.plan(style_, content_, space)};
-    if (content_.window.overlays.dialog == Dialog::ShowOfHands && content_.lesson->is_asking())
+    if (content_.window.overlays.dialog == PlayDialog::ShowOfHands && content_.lesson->is_asking())
         plan.hands = HandsDialog::plan(style_, content_, space, plan.card);
     plan.height = plan.hands ? plan.hands->height : plan.card.height;
     const render::Rect rect{size_.x - space.width, 0, space.width, plan.height};

@@ -86,7 +86,7 @@ void run_menu_items(const Style& style, const RunContext& context, std::span<con
         for (const FeatureCommand& command : feature_commands)
             feature_item(style, context, command, actions);
         menu_rows(style, {{style.imgui_label("topic.scenarios", "scenarios"), ShowTopic{"scenarios"}}}, actions);
-        recent_submenu(style, context.window.recent_files, context.earlier_runs, actions);
+        recent_submenu(style, context.recent_files, context.earlier_runs, actions);
     }
     if (const Submenu menu(style, style.imgui_label("menu.faults", "faults"), 22 * style.em); menu)
         faults_menu_items(style, context, actions);

@@ -5,6 +5,7 @@
 
 #include "app/framework/text/short_text.h"
 #include "app/play/panel_data/branch_data.h"
+#include "app/play/session/play_overlays.h"
 
 namespace app {
 namespace {
@@ -43,10 +44,10 @@ NoticeContent run_notice(const Style& style, const RunContent& context) {
     if (progress && context.view_state.seeking_for >= kSeekProgressDelay) return progress_notice(style, *progress);
 
     NoticeContent content = notice_content(style, context.window.overlays);
-    const Notice::Offer offer =
-        context.window.overlays.notice ? context.window.overlays.notice->offer : Notice::Offer::None;
-    if (offer == Notice::Offer::None) return content;
-    const bool is_replaced = offer == Notice::Offer::ReplacedBranch;
+    const std::optional<Notice>& notice = context.window.overlays.notice;
+    const OfferedBranch* offered = notice ? notice->about<OfferedBranch>() : nullptr;
+    if (offered == nullptr) return content;
+    const bool is_replaced = *offered == OfferedBranch::Replaced;
     content.buttons = {
         {is_replaced ? "app.bring_back" : "app.own_future", "bring_back", {RestoreBranch{}, DismissNotice{}}}};
     // On a phone a second button would make the card taller than the bar that it covers, so only the menu offers the

@@ -5,17 +5,19 @@
 
 #include "app/framework/text/short_text.h"
 #include "app/framework/text/text_analysis.h"
+#include "app/framework/ui/key_input.h"
 #include "app/play/commands/command_table.h"
+#include "app/play/files/start_actions.h"
 #include "app/play/lesson/counterexample.h"
 #include "app/play/lesson/lesson_focus.h"
 #include "app/play/lesson/run_as_lesson.h"
 #include "app/play/lesson/spoken_lesson.h"
 #include "app/play/panel_data/branch_data.h"
+#include "app/play/session/play_overlays.h"
 #include "app/play/session/slow_motion.h"
 #include "app/play/text/message_card_text.h"
 #include "app/play/text/spoken_text.h"
 #include "app/play/ui/dialogs/save_lesson_dialog.h"
-#include "app/play/ui/shared/shortcuts.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/cuts.h"
 
@@ -57,6 +59,11 @@ bool outdates_notice(const Action& action) {
     return set != nullptr && set->tool == LineTool::None;
 }
 
+Actions play_saved_lesson(const std::string& path) {
+    return {RemoveLessonDraft{}, DismissNotice{}, OpenLesson{path, /*chapter=*/0},
+            ShowNotice{{.key = "save_lesson.saved"}, /*yields=*/true}};
+}
+
 bool is_comparison_pending(const PanelData& data) {
     return data.comparison != nullptr && !data.comparison->caught_up;
 }
@@ -75,7 +82,11 @@ RunScreen::RunScreen(const Workspace& workspace, Document document, const Course
 std::string RunScreen::place() const {
     if (lecture() != nullptr) return "teach";
     if (lesson() != nullptr) return "learn";
-    return sim::Capabilities(document_.session().world()).can_simulate() ? "play" : "your-raft";
+    return is_sandbox() ? "play" : "your-raft";
+}
+
+bool RunScreen::is_sandbox() const {
+    return lecture() == nullptr && lesson() == nullptr && sim::Capabilities(document_.session().world()).can_simulate();
 }
 
 void RunScreen::enter() {
@@ -235,7 +246,7 @@ void RunScreen::tick(const Style& style, double seconds) {
 
 void RunScreen::prepare_frame(const Style& style, const WindowContext& window) {
     requests_ = std::exchange(view_state_.requests, {});
-    if (overlays_.dialog == Dialog::ShowOfHands) {
+    if (overlays_.dialog == PlayDialog::ShowOfHands) {
         if (lesson() != nullptr && lesson()->is_asking()) {
             memory_.hands_dialog.count_for(lesson()->content());
         } else {
@@ -270,21 +281,24 @@ void RunScreen::update_focus(const Style& style, double seconds) {
 void RunScreen::sync_view() {
     const Session& session = document_.session();
     std::optional<Notice>& notice = overlays_.notice;
-    const Notice::Offer offer = notice ? notice->offer : Notice::Offer::None;
-    if (offer == Notice::Offer::UserBranch && view_state_.inputs_identity != session.identity()) notice.reset();
-    // After an undo or a return to the lesson, there is nothing to restore.
-    if (offer == Notice::Offer::ReplacedBranch && session.undo_history().dropped_actions() == 0) notice.reset();
+    if (const OfferedBranch* offered = notice ? notice->about<OfferedBranch>() : nullptr) {
+        // After an undo or a return to the lesson, there is no replaced branch to restore.
+        const bool is_outdated = *offered == OfferedBranch::Users ? view_state_.inputs_identity != session.identity()
+                                                                  : session.undo_history().dropped_actions() == 0;
+        if (is_outdated) notice.reset();
+    }
     sync_with_session(view_state_, session);
 }
 
 // A notice that says why a command is unavailable disappears when that reason no longer holds.
 bool RunScreen::is_refusal_outdated() const {
     const std::optional<Notice>& notice = overlays_.notice;
-    if (!notice || !notice->refused) return false;
+    const Refusal* refusal = notice ? notice->about<Refusal>() : nullptr;
+    if (refusal == nullptr) return false;
     const Session& session = document_.session();
-    CommandState state{session, session.world(), view_state_, overlays_, lesson(), data_.why, {}, notice->digit};
+    CommandState state{session, session.world(), view_state_, overlays_, lesson(), data_.why, {}, refusal->digit};
     state.panels = layout_.panels;
-    return outcome_of(*notice->refused, state).why_not.value_or(Notice{}).key != notice->key;
+    return outcome_of(refusal->command, state).why_not.value_or(Notice{}).key != notice->key;
 }
 
 void RunScreen::update_panel_data(const render::Catalog& texts) {
@@ -354,6 +368,7 @@ RunContent RunScreen::content(const WindowContext& window) const {
             .data = data_,
             .focus = focus_,
             .scenario_hint = scenario_hint(),
+            .recent_files = play_state(workspace()).recent_files.existing(),
             .earlier_runs = play_state(workspace()).autosave.earlier(),
             .speed = clamp_speed(speed()), // between two close stops, the true number would not fit its button
             .usual_speed = kDefaultSpeed * document_.speed_factor(),
@@ -403,7 +418,7 @@ void RunScreen::advance_lesson(double seconds) {
         clear_view_for_step();
         save_progress();
     }
-    if (lesson()->is_asking() != was_asking) focus_question();
+    if (lesson()->is_asking() != was_asking) focus_lesson_card();
 }
 
 // The run is frozen while a dialog other than the help is open: the user saves or exports this moment.
@@ -412,8 +427,8 @@ bool RunScreen::frozen() const {
            (overlays_.dialog != Dialog::None && overlays_.dialog != Dialog::Help);
 }
 
-// A question appeared or disappeared: move the keyboard focus to the card.
-void RunScreen::focus_question() {
+// Moves the keyboard focus to the card, because its controls have changed.
+void RunScreen::focus_lesson_card() {
     if (view_state_.keyboard_focus) view_state_.requests.focus = FrameRequests::Focus::Card;
 }
 
@@ -429,7 +444,7 @@ double RunScreen::seconds_until_change() const {
     const bool changing =
         plays || !session.settled() || data_.trials_running || is_comparison_pending(data_) || is_animating();
     if (changing) return 0;
-    if (frozen() || lesson() == nullptr) return Screen::seconds_until_change();
+    if (frozen() || lesson() == nullptr) return Animated::seconds_until_change();
     const double answer_seconds = lesson()->seconds_to_answer(lesson_options());
     // The card counts down whole seconds, so the next change comes at the next full second.
     const double next_second =
@@ -448,16 +463,22 @@ bool RunScreen::apply(const Action& action, Actions& consequences) {
         handle(*session_action);
     } else if (const auto* situation = action.get_if<CreateSituation>()) {
         handle(*situation);
+    } else if (const auto* pause = action.get_if<PauseAt>(); pause != nullptr && lesson() == nullptr) {
+        document_.session().set_playing(false);
+        handle(SessionAction(GoTo{pause->at}));
+    } else if (action.is<FocusLost>()) {
+        // The buttons of a lesson change with its steps.
+        if (!document_.policy().controls_time) focus_lesson_card();
     } else if (const auto* save = action.get_if<SaveRunAsLesson>()) {
         const std::string text = write_run_as_lesson(document_.session().scenario(), save->title, settings().language);
-        consequences.emplace_back(
-            OfferTextFile{.file_name = file_stem(save->title) + ".json", .text = text, .is_new_lesson = true});
+        consequences.emplace_back(OfferTextFile{
+            .file_name = file_stem(save->title) + ".json", .text = text, .after_saving = play_saved_lesson});
     } else if (action.is<NextInLecture>() || action.is<PreviousInLecture>()) {
         // This run is a detour, so both of its ends lead back to the lecture.
         const bool has_step =
             action.is<NextInLecture>() ? show_next_step(consequences) : show_previous_step(consequences);
         if (!has_step) consequences.emplace_back(GoBack{});
-    } else if (action.is<ContinueLesson>() && overlays_.dialog == Dialog::ShowOfHands) {
+    } else if (action.is<ContinueLesson>() && overlays_.dialog == PlayDialog::ShowOfHands) {
         consequences = memory_.hands_dialog.reveal();
     } else if (const auto lesson_action = action.as<LessonAction>()) {
         if (lesson() == nullptr) {
@@ -494,7 +515,7 @@ void RunScreen::clear_view_before(const SessionAction& action) {
     // Most notices are outdated after any action. An error or a notice with a button stays, except after Undo or Redo.
     const std::optional<Notice>& old = overlays_.notice;
     const bool is_undo_or_redo = std::holds_alternative<Undo>(action) || std::holds_alternative<Redo>(action);
-    const bool is_transient = old && !old->key.starts_with("error.") && old->offer == Notice::Offer::None;
+    const bool is_transient = old && !old->key.starts_with("error.") && old->about<OfferedBranch>() == nullptr;
     if (is_undo_or_redo || is_transient) overlays_.notice.reset();
 }
 
@@ -539,7 +560,7 @@ void RunScreen::handle(const CreateSituation& action) {
 void RunScreen::handle(const LessonAction& action) {
     last_lesson_ = {document_.origin().file, lesson()->step()};
     if (!std::holds_alternative<TakeOver>(action)) clear_view_for_step();
-    if (overlays_.notice && overlays_.notice->key == kLessonResumedKey)
+    if (overlays_.notice && overlays_.notice->about<LessonResumed>() != nullptr)
         overlays_.notice.reset(); // it referred to the previous step
     const bool was_asking = lesson()->is_asking();
     const bool had_user_changes = lesson()->taken_over() && !document_.session().undo_history().empty();
@@ -551,9 +572,9 @@ void RunScreen::handle(const LessonAction& action) {
         show_notice(overlays_, {.key = "lesson.left", .values = {}});
         return;
     }
-    if (lesson()->is_asking() != was_asking) focus_question();
+    if (lesson()->is_asking() != was_asking) focus_lesson_card();
     if (had_user_changes && !lesson()->taken_over() && lecture() == nullptr)
-        show_notice(overlays_, {.key = "lesson.own_kept", .values = {}, .offer = Notice::Offer::UserBranch});
+        show_notice(overlays_, {.key = "lesson.own_kept", .values = {}, .subject = OfferedBranch::Users});
     save_progress();
 }
 

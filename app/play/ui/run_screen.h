@@ -9,10 +9,7 @@
 
 namespace app {
 
-// The catalog key of the notice that a lesson resumes where the user left it.
-inline constexpr std::string_view kLessonResumedKey = "lesson.goes_on";
-
-class RunScreen final : public Screen {
+class RunScreen final : public Screen, public ShowsRun, public Animated, public PlaysItem, public HasLectureSteps {
   public:
     // `item` is the document's item in the course, or null if it has none.
     RunScreen(const Workspace& workspace, Document document, const CourseItem* item);
@@ -33,8 +30,12 @@ class RunScreen final : public Screen {
     void idle(double seconds) override;
     bool is_working() const override;
     double seconds_until_change() const override;
-    // Computes what the frame shows, and its layout. Call after tick(), and before the keys are read.
-    void prepare_frame(const Style& style, const WindowContext& window);
+    void prepare_frame(const Style& style, const WindowContext& window) override;
+    KeyboardUse keyboard_use() const override {
+        return {view_state_.keyboard_focus, view_state_.requests.focuses_request_box};
+    }
+    std::string spoken_focus() const override;
+    bool hides_notice() const override { return view_state_.seeking_for >= kSeekProgressDelay; }
     ScreenLayout draw(const Style& style, const WindowContext& window, Actions& actions) override;
     void menu_items(const Style& style, const WindowContext& window, Actions& actions) const override {
         run_menu_items(style, context(window), offered_commands(workspace(), "play"), actions);
@@ -52,6 +53,7 @@ class RunScreen final : public Screen {
     RunContent content(const WindowContext& window) const;
     RunContext context(const WindowContext& window) const { return {content(window), layout_.panels, requests_}; }
     Document& document() { return document_; }
+    const Document& document() const { return document_; }
     const LessonPlayer* lesson() const { return document_.lesson(); }
     const FrameMemory& memory() const { return memory_; }
     const PanelData& data() const { return data_; }
@@ -61,7 +63,8 @@ class RunScreen final : public Screen {
     // Returns whether the camera moves, or a click waits to become a double click.
     bool is_animating() const { return focus_.camera.progress < 1 || memory_.gesture.has_pending_click(); }
     std::string name() const; // the title without the dot that marks unsaved changes
-    std::string spoken_focus() const;
+    // Returns whether this is a simulated run without a lesson, outside a lecture.
+    bool is_sandbox() const;
     // Returns whether this is a run without a lesson that is as it was opened.
     bool is_unchanged() const;
     // Requires a lesson.
@@ -94,7 +97,7 @@ class RunScreen final : public Screen {
     void advance_lesson(double seconds);
     const Caption& update_caption(const render::Catalog& texts);
     void send_held_requests();
-    void focus_question();
+    void focus_lesson_card();
     void save_progress();
     const Settings& settings() const { return workspace().settings; }
     const render::Catalog& catalog() const { return named_language().catalog; }

@@ -49,18 +49,6 @@ void key_display(const Style& style, const KeyDisplayPlan& plan, const ViewState
     text_colored(ellipsize(text, available_width), recent ? style.theme.text : style.theme.muted_text);
 }
 
-void pointer_halo(const Style& style) {
-    if (!ImGui::IsMousePosValid()) return;
-    const bool down = ImGui::IsMouseDown(ImGuiMouseButton_Left) || ImGui::IsMouseDown(ImGuiMouseButton_Right);
-    const float radius = style.em * (down ? 1.4F : 1.9F);
-    render::Color fill = style.theme.accent;
-    fill.a = down ? 90 : 45;
-    ImDrawList& draw = *ImGui::GetForegroundDrawList();
-    const ImVec2 position = ImGui::GetIO().MousePos;
-    draw.AddCircleFilled(position, radius, to_u32(fill), 48);
-    draw.AddCircle(position, radius, to_u32(style.theme.accent), 48, style.em * (down ? 0.22F : 0.12F));
-}
-
 KeyboardHintPlan plan_keyboard_hint(const Style& style, float width) {
     const TextStyle text_style(style, kSmall, render::Weight::SemiBold);
     return {.height = std::round(ImGui::GetTextLineHeight() + style.em * 0.6F),

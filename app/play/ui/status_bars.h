@@ -1,4 +1,4 @@
-// The bars below the top bar (key display, keyboard navigation hint, manual mode) and the halo around the pointer.
+// The bars below the top bar of a run: the key display, the hint for keyboard navigation, and manual mode.
 #pragma once
 
 #include <string>
@@ -17,9 +17,6 @@ KeyDisplayPlan plan_key_display(const Style& style);
 
 // Fills the current window.
 void key_display(const Style& style, const KeyDisplayPlan& plan, const ViewState& view_state);
-
-// A presentation aid: draws a halo around the mouse pointer, on top of all windows.
-void pointer_halo(const Style& style);
 
 // The bar that is shown during keyboard navigation. It lists the keys that move the focus and that end the navigation.
 struct KeyboardHintPlan {

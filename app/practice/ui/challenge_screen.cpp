@@ -5,13 +5,13 @@
 #include <algorithm>
 #include <cmath>
 
+#include "app/framework/ui/key_input.h"
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
 #include "app/play/text/flaw_text.h"
 #include "app/play/text/input_group_text.h"
 #include "app/play/text/spoken_text.h"
 #include "app/play/ui/shared/caption_card.h"
-#include "app/play/ui/shared/shortcuts.h"
 #include "app/practice/ui/code_listing.h"
 #include "app/practice/ui/goal_view.h"
 #include "raft/core/join.h"

@@ -8,7 +8,7 @@
 
 namespace app {
 
-class ChallengeScreen final : public TaskScreen {
+class ChallengeScreen final : public TaskScreen, public Animated, public HasLectureSteps {
   public:
     ChallengeScreen(const Workspace& workspace, const std::shared_ptr<AssignmentWork>& work, std::size_t task)
         : TaskScreen(workspace, work, task), player_(work->resume_challenge(task)) {}
@@ -24,7 +24,7 @@ class ChallengeScreen final : public TaskScreen {
     void enter() override;
     void tick(const Style& style, double seconds) override;
     bool is_working() const override { return player_.is_searching(); }
-    double seconds_until_change() const override { return playback_.is_moving() ? 0 : Screen::seconds_until_change(); }
+    double seconds_until_change() const override { return playback_.is_moving() || is_working() ? 0 : kNoChange; }
     bool show_next_step(Actions& consequences) override;
     bool show_previous_step(Actions& consequences) override;
     void begin_at(const LectureStep& step) override;

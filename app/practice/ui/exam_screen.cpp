@@ -7,12 +7,12 @@
 #include <cmath>
 
 #include "app/framework/ui/accessibility.h"
+#include "app/framework/ui/key_input.h"
 #include "app/framework/ui/page_widgets.h"
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
 #include "app/play/lesson/lesson_focus.h"
 #include "app/play/session/run_actions.h"
-#include "app/play/ui/shared/shortcuts.h"
 #include "app/practice/quiz_table.h"
 #include "app/practice/quiz_text.h"
 #include "app/practice/spoken_quiz.h"

@@ -8,7 +8,7 @@
 
 namespace app {
 
-class ExamScreen final : public PageScreen {
+class ExamScreen final : public PageScreen, public PlaysItem {
   public:
     ExamScreen(const Workspace& workspace, ExamSource source) : PageScreen(workspace), source_(std::move(source)) {}
 

@@ -6,7 +6,7 @@
 
 namespace app {
 
-class LectureQuestionScreen final : public PageScreen {
+class LectureQuestionScreen final : public PageScreen, public PlaysItem, public HasLectureSteps {
   public:
     // The exercise gives the title and the introduction. There must be at least one question.
     LectureQuestionScreen(const Workspace& workspace, const CourseItem& item, practice::Exercise exercise,
@@ -16,6 +16,7 @@ class LectureQuestionScreen final : public PageScreen {
     std::string title() const override { return workspace().course.title(item_, workspace().language()); }
     std::string spoken_text() const override { return view_.spoken_text(player_, workspace().language()); }
     const CourseItem* item() const override { return &item_; }
+    bool is_finished() const override { return step() == last_step(); }
     bool show_next_step(Actions& consequences) override;
     bool show_previous_step(Actions& consequences) override;
     void begin_at(const LectureStep& step) override;

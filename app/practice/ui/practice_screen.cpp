@@ -6,6 +6,7 @@
 
 #include "app/framework/ui/cards.h"
 #include "app/play/lesson/lesson_actions.h"
+#include "app/play/session/play_overlays.h"
 #include "app/play/ui/dialogs/cluster_dialog.h"
 #include "app/practice/practice_state.h"
 
@@ -43,7 +44,7 @@ void PracticeScreen::draw_buttons(const PageContext& context) const {
                     {.key = key, .is_enabled = next != challenges.end(), .is_primary = true, .begins_row = true}))
         context.actions.push_back(course.action_to_open(**next));
     action_button(context, {"exam.title"}, OpenSetup{});
-    action_button(context, {"break.title"}, ShowDialog{Dialog::BreakIt});
+    action_button(context, {"break.title"}, ShowDialog{PlayDialog::BreakIt});
     for (const FeatureCommand& command : offered_commands(workspace(), place()))
         action_button(context, {command.label}, command.action);
 

@@ -9,7 +9,7 @@ struct OpenChallenge : ScreenAction {
     std::size_t index = 0; // among the shipped challenges, in the order of their file
 };
 
-class PracticeScreen final : public PageScreen {
+class PracticeScreen final : public PageScreen, public ListsItems {
   public:
     using PageScreen::PageScreen;
 

@@ -3,8 +3,8 @@
 #include <imgui.h>
 #include <imgui_internal.h>
 
+#include "app/framework/ui/key_input.h"
 #include "app/framework/ui/sentence_symbols.h"
-#include "app/play/ui/shared/shortcuts.h"
 #include "app/practice/practice_text.h"
 #include "app/practice/quiz_text.h"
 #include "app/practice/spoken_quiz.h"

@@ -5,7 +5,7 @@
 
 namespace app {
 
-class SetupScreen final : public PageScreen {
+class SetupScreen final : public PageScreen, public Animated {
   public:
     SetupScreen(const Workspace& workspace, SetupEditor editor);
 
@@ -14,7 +14,7 @@ class SetupScreen final : public PageScreen {
     sim::NodeNames node_names() const override { return editor_.setup().scenario.config.names; }
     std::string spoken_text() const override;
     void tick(const Style& /*style*/, double seconds) override { editor_.tick(seconds); }
-    double seconds_until_change() const override { return editor_.is_pending() ? 0 : Screen::seconds_until_change(); }
+    double seconds_until_change() const override { return editor_.is_pending() ? 0 : kNoChange; }
 
     const SetupEditor& editor() const { return editor_; }
 

@@ -16,7 +16,7 @@ struct ContinueTask : ScreenAction {}; // Goes on to the next question or task.
 // Offers to save the hand-in of homework. Other tasks have no file for their answers.
 StorageWarning storage_warning_of(const AssignmentWork& work, const Workspace& workspace);
 
-class TaskScreen : public PageScreen {
+class TaskScreen : public PageScreen, public PlaysItem {
   public:
     // `task` is an index into the assignment's exercises.
     TaskScreen(const Workspace& workspace, std::shared_ptr<AssignmentWork> work, std::size_t task)

@@ -8,7 +8,7 @@ namespace app {
 
 inline constexpr float kPlanWidth = 54; // em; of the pages of a plan
 
-class ItemChooserScreen final : public PageScreen {
+class ItemChooserScreen final : public PageScreen, public RequestsRun {
   public:
     ItemChooserScreen(const Workspace& workspace, std::shared_ptr<PlanEditor> editor)
         : PageScreen(workspace), editor_(std::move(editor)) {}

@@ -86,20 +86,21 @@ class ItemOfLecture final : public LecturePart {
     }
 
     bool apply(const Action& action, Actions& consequences) override {
-        const std::shared_ptr<Screen> screen = screen_.lock();
+        HasLectureSteps* const steps = this->steps();
         if (action.is<NextInLecture>()) {
-            if (!screen->show_next_step(consequences)) consequences = to_next_item();
+            if (steps == nullptr || !steps->show_next_step(consequences)) consequences = to_next_item();
         } else if (action.is<PreviousInLecture>()) {
-            if (!screen->show_previous_step(consequences)) consequences = to_previous_item();
+            if (steps == nullptr || !steps->show_previous_step(consequences)) consequences = to_previous_item();
         } else if (action.is<OpenNextItem>()) {
             consequences = to_next_item();
         } else if (const auto* target = action.get_if<GoToItem>()) {
             consequences = {ReplaceScreen{open(lecture_, target->index)}, BeginItem{{}, LectureStep{}}};
         } else if (const auto* begin = action.get_if<BeginItem>()) {
+            if (steps == nullptr) return true;
             if (begin->step) {
-                screen->begin_at(*begin->step);
+                steps->begin_at(*begin->step);
             } else {
-                screen->begin_at_end();
+                steps->begin_at_end();
             }
         } else {
             return false;
@@ -108,7 +109,12 @@ class ItemOfLecture final : public LecturePart {
     }
 
   private:
-    LecturePosition position() const { return {lecture_->id, index_, screen_.lock()->current_step()}; }
+    // Returns null if the screen has a single step.
+    HasLectureSteps* steps() const { return screen_.lock()->as<HasLectureSteps>(); }
+
+    LecturePosition position() const {
+        return {lecture_->id, index_, steps() != nullptr ? steps()->current_step() : LectureStep{}};
+    }
 
     Actions to_next_item() const {
         if (index_ == item_count()) return {};

@@ -5,10 +5,9 @@
 #include <cmath>
 
 #include "app/framework/ui/cards.h"
+#include "app/framework/ui/key_input.h"
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
-#include "app/play/commands/command_table.h"
-#include "app/play/ui/shared/shortcuts.h"
 #include "app/teach/ui/item_chooser_screen.h"
 #include "app/teach/ui/lecture.h"
 

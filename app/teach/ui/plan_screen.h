@@ -2,6 +2,7 @@
 #pragma once
 
 #include "app/framework/ui/page_screen.h"
+#include "app/play/commands/command_table.h"
 #include "app/teach/plan_editor.h"
 
 namespace app {
@@ -14,7 +15,7 @@ struct StartLecture : ScreenAction { // Follows the action that shows the plan.
     LecturePosition position;
 };
 
-class PlanScreen final : public PageScreen {
+class PlanScreen final : public PageScreen, public HasOwnCommands {
   public:
     // The plan must exist.
     PlanScreen(const Workspace& workspace, const std::string& id, bool is_editing = false)

@@ -7,7 +7,7 @@
 namespace app {
 
 // A long list takes several steps.
-class PointsScreen final : public Screen {
+class PointsScreen final : public Screen, public HasLectureSteps {
   public:
     // The catalog has the title under KEY, and the heading of the list under KEY.heading.
     PointsScreen(const Workspace& workspace, std::string key, std::span<const PlanItem> items);

@@ -2,6 +2,7 @@
 
 #include "app/framework/ui/cards.h"
 #include "app/play/lesson/run_as_lesson.h"
+#include "app/play/session/play_overlays.h"
 #include "app/play/session/run_actions.h"
 #include "app/play/ui/dialogs/cluster_dialog.h"
 #include "app/play/ui/play_state.h"
@@ -51,11 +52,11 @@ ScreenLayout TeachScreen::draw(const Style& style, const WindowContext& context,
         card_grid(style, course, style.text("teach.homework"), tools, actions);
         card_grid(style, course, style.text("teach.slides"),
                   {tool_card(style, "exam.title", {OpenSetup{}}),
-                   tool_card(style, "teach.film", {show_run, ShowDialog{Dialog::Film}}),
+                   tool_card(style, "teach.film", {show_run, ShowDialog{PlayDialog::Film}}),
                    tool_card(style, "teach.picture", {show_run, ShowDialog{Dialog::Export}}),
                    tool_card(style, "teach.present", {TogglePresenting{}})},
                   actions);
-        std::vector own{tool_card(style, "teach.lesson", {show_own_run, ShowDialog{Dialog::SaveLesson}}),
+        std::vector own{tool_card(style, "teach.lesson", {show_own_run, ShowDialog{PlayDialog::SaveLesson}}),
                         tool_card(style, "teach.open", {ShowDialog{Dialog::Open}}),
                         tool_card(style, "teach.web_page", {show_run, SaveWebPage{}})};
         for (const CourseItem* item : course.topic("own")->items())

@@ -65,7 +65,7 @@ double drill_minutes(const std::vector<std::string>& cases) {
 
 double minutes_of_open_item(Interface& ui) {
     using namespace practice_helpers;
-    if (!ui.program().is_on_page()) return lesson_minutes(ui.program().lesson()->lesson());
+    if (!ui.program().is_on_page()) return lesson_minutes(ui.lesson()->lesson());
     if (is_on<app::TaskScreen>(ui)) {
         const practice::Exercise& exercise = screen_as<app::TaskScreen>(ui).exercise();
         const auto* challenge = std::get_if<lesson::Challenge>(&exercise.task.what);
@@ -150,7 +150,7 @@ TEST(CorePath, the_recap_comes_just_before_the_exam_and_can_be_saved_for_printin
     for (const char* subject : {"2f + 1", "Byzantine", "last included index", "State Machine Safety", "still leads"})
         EXPECT_THAT(html, testing::HasSubstr(subject));
     ui.choose({"next_item"});
-    EXPECT_EQ(ui.program().screen().item(), ui.program().course().exam());
+    EXPECT_EQ(ui.course_item(), ui.program().course().exam());
 }
 
 TEST(CorePath, nothing_is_tested_before_it_is_taught) {
@@ -200,7 +200,7 @@ TEST(CorePath, continue_prefers_what_is_half_done) {
     Interface ui({.page = "place=learn"});
     const auto continued = [&] {
         ui.choose({"place_learn", "continue_path"});
-        return ui.program().screen().item()->key();
+        return ui.course_item()->key();
     };
     ui.apply(app::OpenLink{"#lesson=pre-vote&beat=3"});
     EXPECT_EQ(continued(), "lesson=pre-vote");
@@ -218,7 +218,7 @@ TEST(CorePath, continue_stays_on_the_path_after_a_look_at_something_else) {
     for (const char* link : {"#place=play", "#scenario=figure-8", "#recap=core", "#exam=practice"}) {
         ui.apply(app::OpenLink{link});
         ui.choose({"place_learn", "continue_path"});
-        EXPECT_EQ(ui.program().screen().item()->key(), "lesson=log-repair") << link;
+        EXPECT_EQ(ui.course_item()->key(), "lesson=log-repair") << link;
     }
 }
 

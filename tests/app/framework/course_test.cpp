@@ -12,12 +12,12 @@ namespace app_tests {
 namespace {
 
 std::string key_of_open_item(Interface& ui) {
-    const app::CourseItem* item = ui.program().screen().item();
+    const app::CourseItem* item = ui.course_item();
     return item == nullptr ? "" : item->key();
 }
 
 void finish_lesson(Interface& ui) {
-    while (!ui.program().screen().is_finished())
+    while (!ui.is_finished())
         ui.program().apply(app::ContinueLesson{});
     ui.run_frames();
 }
@@ -164,7 +164,7 @@ TEST(Course, continues_a_lesson_from_an_older_progress_file) {
     std::ofstream(folder.path() / "state" / "lessons.json") << R"({"lessons": {"walkthrough": {"beat": "silence"}}})";
     Interface ui({.folder = folder.path(), .page = "place=learn"});
     ui.click("continue_path");
-    EXPECT_EQ(ui.program().lesson()->content().id, "silence");
+    EXPECT_EQ(ui.lesson()->content().id, "silence");
 }
 
 TEST(Course, lists_a_teachers_lesson_under_its_topic_from_then_on) {

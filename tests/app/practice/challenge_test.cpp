@@ -373,14 +373,14 @@ TEST(Challenges, a_win_is_replayed_once) {
     EXPECT_TRUE(ui.exists("practice.skip"));
     ui.run_frames(450);
     EXPECT_FALSE(ui.exists("practice.skip"));
-    EXPECT_GT(ui.program().screen().seconds_until_change(), 0);
+    EXPECT_GT(ui.program().screen().as<app::Animated>()->seconds_until_change(), 0);
 }
 
 TEST(Challenges, hints_lead_to_the_goal_and_cost_two_stars_until_it_is_solved_without_them) {
     const TempFolder folder;
     const app_tests::Setup setup{.folder = folder.path(), .page = "challenge=split-the-vote"};
     const auto rating = [](Interface& ui) {
-        const app::CourseItem& item = *ui.program().screen().item();
+        const app::CourseItem& item = *ui.course_item();
         return ui.program().course().kind_of(item).rating_text(item);
     };
     {

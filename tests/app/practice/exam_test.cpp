@@ -190,7 +190,7 @@ TEST(Exam, keeps_its_answers_and_its_result_when_the_program_closes) {
         EXPECT_EQ(exam_of(ui).shown_question(), &exam_of(ui).questions()[2]);
         ui.click("practice_exam.overview");
         ui.press("Enter");
-        ASSERT_FALSE(ui.program().screen().is_finished()) << "Enter does not finish while questions are open";
+        ASSERT_FALSE(ui.is_finished()) << "Enter does not finish while questions are open";
         ui.choose({"practice_exam.finish", "practice_exam.finish_anyway"});
     }
     Interface ui(setup);
@@ -213,16 +213,16 @@ TEST(Exam, each_missed_question_leads_to_its_run_and_to_the_lesson_that_teaches_
         const app::ExamQuestion& question = questions[index];
         SCOPED_TRACE(question.id);
         ui.choose({"lesson_" + std::to_string(index + 1)});
-        const app::CourseItem& lesson = *ui.program().screen().item();
+        const app::CourseItem& lesson = *ui.course_item();
         EXPECT_THAT(lesson.teaches, testing::Contains(question.idea));
-        EXPECT_EQ(ui.program().lesson()->step() > 0, lesson.chapters.contains(question.idea));
+        EXPECT_EQ(ui.lesson()->step() > 0, lesson.chapters.contains(question.idea));
         ui.apply(app::GoBack{});
 
         const auto* quiz = std::get_if<practice::Quiz>(&question.what);
         if (quiz != nullptr && quiz->kind == practice::Quiz::Kind::Possible && quiz->correct == "no") continue;
         ui.choose({"show_" + std::to_string(index + 1)});
         ASSERT_FALSE(ui.program().is_on_page());
-        EXPECT_THAT(ui.program().lesson()->lesson().defects, testing::IsEmpty());
+        EXPECT_THAT(ui.lesson()->lesson().defects, testing::IsEmpty());
         while (!ui.program().is_on_page())
             ui.program().apply(app::ContinueLesson{});
         ui.run_frames();

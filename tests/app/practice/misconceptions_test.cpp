@@ -248,7 +248,7 @@ TEST(Misconceptions, each_has_a_text_and_leads_to_an_answer_that_the_question_of
 
 TEST(Misconceptions, a_student_who_never_looks_at_terms_gets_no_tick_and_is_told_why) {
     Interface ui({.page = "challenge=accept-entries"});
-    const app::CourseItem& item = *ui.program().screen().item();
+    const app::CourseItem& item = *ui.course_item();
     std::vector<std::string> feedback;
     for (int i = 0; i < 12; ++i) {
         ui.click("choice_" + Student("prev_term_ignored").answer(quiz_of(ui).quiz()));

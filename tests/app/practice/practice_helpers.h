@@ -66,7 +66,11 @@ inline std::vector<std::string> right_buttons(const app::ExamQuestion& question)
 }
 
 inline void wait_until_idle(Interface& ui) {
-    while (ui.program().screen().seconds_until_change() == 0)
+    const auto is_busy = [&ui] {
+        const auto* screen = ui.program().screen().as<app::Animated>();
+        return screen != nullptr && screen->seconds_until_change() == 0;
+    };
+    while (is_busy())
         ui.run_frames(1);
     ui.run_frames();
 }

@@ -37,7 +37,7 @@ TEST(Practice, the_walkthrough_ends_by_offering_the_first_challenge) {
     for (auto setup : {app_tests::Setup{}, phone()}) {
         setup.lesson = "walkthrough";
         Interface ui(setup);
-        ui.apply(app::GoToStep{ui.program().lesson()->lesson().steps.size() - 1});
+        ui.apply(app::GoToStep{ui.lesson()->lesson().steps.size() - 1});
         ui.apply(app::ContinueLesson{});
         ui.click("lesson_next");
         EXPECT_EQ(screen_as<app::TaskScreen>(ui).exercise().id, "elect-a-leader");
@@ -148,7 +148,7 @@ TEST(NewChallenge, begins_at_the_present_moment_and_has_a_par) {
 
 TEST(ShowOfHands, is_entered_twice_and_the_class_then_answers) {
     Interface ui({.lesson = "walkthrough"});
-    const lesson::CompiledLesson& lesson = ui.program().lesson()->lesson();
+    const lesson::CompiledLesson& lesson = ui.lesson()->lesson();
     const auto asking =
         std::ranges::find_if(lesson.steps, [](const lesson::CompiledStep& step) { return step.question.has_value(); });
     ui.apply(app::GoToStep{static_cast<std::size_t>(asking - lesson.steps.begin())});
@@ -162,8 +162,8 @@ TEST(ShowOfHands, is_entered_twice_and_the_class_then_answers) {
     ui.click("hands_2_2");
     ui.type("9");
     ui.click("accept");
-    ASSERT_TRUE(ui.program().lesson()->pending_choice());
-    EXPECT_EQ(ui.program().lesson()->pending_choice()->chosen, 1U); // the second round decides
+    ASSERT_TRUE(ui.lesson()->pending_choice());
+    EXPECT_EQ(ui.lesson()->pending_choice()->chosen, 1U); // the second round decides
 }
 
 TEST(ShowOfHands, second_round_takes_numbers_without_a_click) {
@@ -174,8 +174,8 @@ TEST(ShowOfHands, second_round_takes_numbers_without_a_click) {
     ui.run_frames(3); // Dear ImGui moves the focus in the following frames
     ui.type("9");
     ui.click("accept");
-    ASSERT_TRUE(ui.program().lesson()->pending_choice());
-    EXPECT_EQ(ui.program().lesson()->pending_choice()->chosen, 0U);
+    ASSERT_TRUE(ui.lesson()->pending_choice());
+    EXPECT_EQ(ui.lesson()->pending_choice()->chosen, 0U);
 }
 
 } // namespace

@@ -90,9 +90,9 @@ TEST(Drill, brings_back_what_was_missed_in_a_new_form_also_after_a_reload_and_it
             }
         }
         Interface ui({.folder = folder.path(), .page = key});
-        const app::CourseItem& item = *ui.program().screen().item();
+        const app::CourseItem& item = *ui.course_item();
         std::set<std::string> answers;
-        for (; ui.program().screen().item() == &item; ++asked) {
+        for (; ui.course_item() == &item; ++asked) {
             ASSERT_FALSE(ui.program().course().is_done(item));
             const Quiz quiz = question_in(ui).quiz();
             EXPECT_FALSE(quiz.logs == missed.logs && quiz.node == missed.node);
@@ -102,7 +102,7 @@ TEST(Drill, brings_back_what_was_missed_in_a_new_form_also_after_a_reload_and_it
         }
         EXPECT_THAT(answers, testing::Contains(testing::Ne(missed.correct))) << "repeating the answer must not pass";
         EXPECT_TRUE(ui.program().course().is_done(item));
-        EXPECT_EQ(ui.program().screen().item(), ui.program().course().after(&item));
+        EXPECT_EQ(ui.course_item(), ui.program().course().after(&item));
         // An unfinished second try leaves the score alone.
         ui.apply(app::OpenLink{std::string("#") + key});
         ui.click("practice.restart");
@@ -166,7 +166,7 @@ TEST(Questions, show_me_plays_the_answer_and_back_returns_to_the_question) {
         answer_question(ui, /*correctly=*/false);
         const Quiz quiz = question_in(ui).quiz();
         ui.click("quiz.show");
-        ASSERT_NE(ui.program().lesson(), nullptr);
+        ASSERT_NE(ui.lesson(), nullptr);
         ui.click("back");
         EXPECT_TRUE(question_in(ui).quiz().logs == quiz.logs && question_in(ui).quiz().node == quiz.node);
         EXPECT_NE(question_in(ui).given(), nullptr);
@@ -220,8 +220,8 @@ TEST(Questions, a_run_of_typed_logs_ends_with_its_answer) {
         ui.apply(app::OpenSetup{});
         ui.apply(app::OpenPastedText{"1 1 2 2 4 / 1 1 2 2 / 1 1 2 / 1 1 3 / 1"});
         ui.apply(app::WatchLogsRun{{}, run});
-        ASSERT_NE(ui.program().lesson(), nullptr);
-        const lesson::CompiledLesson& shown = ui.program().lesson()->lesson();
+        ASSERT_NE(ui.lesson(), nullptr);
+        const lesson::CompiledLesson& shown = ui.lesson()->lesson();
         EXPECT_THAT(shown.step(shown.steps.size() - 1).text.in("en"), testing::HasSubstr(answer));
     }
 }

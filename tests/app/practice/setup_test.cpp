@@ -40,8 +40,8 @@ TEST_F(SetupPage, plays_an_election_with_given_timeouts_and_delays_and_then_with
     }
     ui.click("exam.start");
     EXPECT_FALSE(ui.session().playing());
-    ASSERT_THAT(ui.program().data().events->rows, testing::SizeIs(1));
-    EXPECT_THAT(ui.program().data().events->rows[0].sentences, testing::SizeIs(1));
+    ASSERT_THAT(ui.data().events->rows, testing::SizeIs(1));
+    EXPECT_THAT(ui.data().events->rows[0].sentences, testing::SizeIs(1));
     ui.pause_at(200 * sim::kMillisecond);
     ASSERT_EQ(sim::current_leader(ui.world()), 1);
     EXPECT_EQ(ui.world().config.names.of(1), "P2");
@@ -66,7 +66,7 @@ TEST_F(SetupPage, gives_no_vote_to_a_node_that_is_down_or_cut_off) {
     EXPECT_EQ(practice::electable_nodes(editor().logs()), raft::NodeSet{2});
     fill_field(ui, "timeout_A", "100");
     ui.click("exam.start");
-    EXPECT_EQ(ui.program().data().caption->text, "Set-up with 4 changes.");
+    EXPECT_EQ(ui.data().caption->text, "Set-up with 4 changes.");
 }
 
 TEST_F(SetupPage, repairs_a_log_as_figure_2_does_whatever_the_cluster_would_do) {
@@ -79,7 +79,7 @@ TEST_F(SetupPage, repairs_a_log_as_figure_2_does_whatever_the_cluster_would_do) 
     ui.click("exam.play_repair");
     EXPECT_EQ(ui.world().config.names.of(1), "(b)");
     const auto is_rejection = [](const lesson::Step& step) { return step.text.in("en").starts_with("(b) rejects"); };
-    EXPECT_EQ(std::ranges::count_if(ui.program().lesson()->lesson().lesson.chapters[0].steps, is_rejection), 3);
+    EXPECT_EQ(std::ranges::count_if(ui.lesson()->lesson().lesson.chapters[0].steps, is_rejection), 3);
 }
 
 TEST_F(SetupPage, folds_its_answers_and_plays_their_runs) {
@@ -89,7 +89,7 @@ TEST_F(SetupPage, folds_its_answers_and_plays_their_runs) {
     EXPECT_EQ(practice::write_logs(logs), "1 2\n1 2\n1 3");
     EXPECT_FALSE(ui.exists("exam.play_origin"));
     ui.choose({"quiz.kind_possible", "exam.play_origin"});
-    ui.apply(app::GoToStep{ui.program().lesson()->lesson().steps.size() - 1});
+    ui.apply(app::GoToStep{ui.lesson()->lesson().steps.size() - 1});
     for (raft::NodeId node = 0; node < logs.size(); ++node)
         EXPECT_EQ(practice::terms_of(ui.world().servers[node].node.log), logs[node].terms);
     ui.choose({"back", "exam.start"});
@@ -199,7 +199,7 @@ TEST_F(SetupPage, opens_from_teach_and_from_new_cluster_without_losing_its_field
     fill_field(ui, "log_A", "1 4");
     ui.choose({"place_teach", "exam.title"});
     fill_field(ui, "log_B", "1");
-    ui.apply(app::ShowDialog{app::Dialog::NewCluster});
+    ui.apply(app::ShowDialog{app::PlayDialog::NewCluster});
     ui.choose({"nodes_7", "set_up"});
     EXPECT_EQ(practice::write_logs(editor().logs()), "1 4\n1\n-\n-\n-\n-\n-");
 }

@@ -136,10 +136,14 @@ TEST_P(AccessibilityIn, every_control_of_the_dialogs_panels_and_tools_has_a_name
         ui.press(key);
         expect_named_controls(ui, key);
     }
-    // All dialogs but Dialog::None, which is 0.
-    for (int dialog = 1; dialog <= static_cast<int>(app::Dialog::Palette); ++dialog) {
-        ui.apply(app::ShowDialog{static_cast<app::Dialog>(dialog)});
-        expect_named_controls(ui, "dialog " + std::to_string(dialog));
+    std::vector<app::Dialog> dialogs;
+    for (int dialog = app::Dialog::Open; dialog <= app::Dialog::Palette; ++dialog)
+        dialogs.emplace_back(static_cast<app::Dialog::Common>(dialog));
+    for (int dialog = 0; dialog <= static_cast<int>(app::PlayDialog::ShowOfHands); ++dialog)
+        dialogs.emplace_back(static_cast<app::PlayDialog>(dialog));
+    for (const app::Dialog dialog : dialogs) {
+        ui.apply(app::ShowDialog{dialog});
+        expect_named_controls(ui, app_tests::describe(dialog));
         ui.apply(app::ShowDialog{app::Dialog::None});
     }
     for (const app::Feature& feature : app::features()) {
@@ -164,7 +168,7 @@ TEST(Accessibility, a_card_that_is_scrolled_out_of_view_can_be_pressed) {
     ASSERT_NE(card, nodes.end());
     ui.program().accessibility().request({Kind::Press, card->key});
     ui.run_frames();
-    EXPECT_NE(ui.program().screen().item(), nullptr);
+    EXPECT_NE(ui.course_item(), nullptr);
 }
 
 TEST(Accessibility, a_dialog_hides_the_controls_under_it) {
@@ -194,7 +198,7 @@ TEST(Accessibility, the_text_and_buttons_of_a_lesson_keep_their_keys_from_step_t
     const auto button = find_node(ui, Role::Button, "Continue");
     ASSERT_TRUE(text && button);
     press_button(ui, "Continue");
-    ASSERT_EQ(ui.program().lesson()->step(), 1U);
+    ASSERT_EQ(ui.lesson()->step(), 1U);
     const std::vector<AccessibleNode> nodes = nodes_of(ui);
     const auto next_text = std::ranges::find(nodes, text->key, &AccessibleNode::key);
     ASSERT_NE(next_text, nodes.end());
@@ -276,7 +280,7 @@ TEST(Speech, a_lesson_has_the_terms_of_the_logs_that_it_points_at_or_asks_about)
     ui.run_frames();
     EXPECT_THAT(ui.program().screen_reader_text(), HasSubstr("Log of (b): " + entries));
     EXPECT_THAT(find_node(ui, Role::Button, "Node (b)").value().description, HasSubstr(entries));
-    const app::LessonPlayer& lesson = *ui.program().lesson();
+    const app::LessonPlayer& lesson = *ui.lesson();
     int questions = 0;
     for (int i = 0; i < 100 && !(lesson.is_last_step() && lesson.phase() == app::LessonPlayer::Phase::Finished); ++i) {
         if (lesson.is_asking()) {
@@ -350,7 +354,7 @@ TEST(ReadingPage, is_saved_in_the_language_of_the_lesson) {
     save_as(ui, "lesson_read", path);
     const std::string page = app_tests::read_text_file(path);
     EXPECT_NE(page.find("<html lang=\"zh\">"), std::string::npos);
-    EXPECT_NE(page.find("<figure id=\"" + ui.program().lesson()->content().id), std::string::npos);
+    EXPECT_NE(page.find("<figure id=\"" + ui.lesson()->content().id), std::string::npos);
 }
 
 } // namespace

@@ -30,7 +30,7 @@ TEST(BackgroundWork, includes_a_film_until_it_is_written) {
                   }});
     ASSERT_TRUE(ui.session().playing());
     EXPECT_FALSE(ui.program().is_working()) << "playback is no work";
-    ui.apply(app::ShowDialog{app::Dialog::Film});
+    ui.apply(app::ShowDialog{app::PlayDialog::Film});
     ui.apply(app::RecordFilm{.path = "film.mp4", .from = 0, .to = 100 * kMs, .speed = 1});
     EXPECT_TRUE(ui.program().is_working());
     is_ready = true;

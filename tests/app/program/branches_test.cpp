@@ -59,7 +59,7 @@ TEST(Branches, are_listed_in_the_menu_and_autosaved) {
     ui.run_frames(30);
     ui.click("future0");
     EXPECT_EQ(app_tests::inputs_of(ui.session()), (Inputs{{900 * kMs, sim::Kill{1}}}));
-    const auto saved = ui.program().autosave().writer().load_last();
+    const auto saved = ui.autosave().writer().load_last();
     ASSERT_TRUE(saved);
     EXPECT_EQ(file::current_inputs(*saved), app_tests::inputs_of(ui.session()));
 }
@@ -67,7 +67,7 @@ TEST(Branches, are_listed_in_the_menu_and_autosaved) {
 // Takes over the lesson and applies two inputs on the user's own branch.
 void take_over_and_kill(Interface& ui) {
     ui.program().apply(app::ApplyInputs{sim::Kill{1}});
-    ASSERT_TRUE(ui.program().lesson()->taken_over());
+    ASSERT_TRUE(ui.lesson()->taken_over());
     ui.program().apply(app::GoTo{ui.session().now() + 300 * kMs});
     ui.program().apply(app::ApplyInputs{sim::Kill{2}});
     ui.session().set_playing(false);
@@ -76,7 +76,7 @@ void take_over_and_kill(Interface& ui) {
 
 TEST(UserBranch, can_be_shown_again_from_any_step_of_the_lesson) {
     Interface ui({.scenario = {}, .settings = {.ask_first = false}, .lesson = "walkthrough"});
-    const lesson::CompiledLesson& lesson = ui.program().lesson()->lesson();
+    const lesson::CompiledLesson& lesson = ui.lesson()->lesson();
     const std::size_t start_step = *lesson.find_step("silence");
     ASSERT_NE(lesson.steps[start_step].episode, lesson.steps[0].episode);
     ui.program().apply(app::GoToStep{start_step});
@@ -86,10 +86,10 @@ TEST(UserBranch, can_be_shown_again_from_any_step_of_the_lesson) {
     const sim::Time left_time = ui.session().now();
 
     ui.click("lesson_return");
-    EXPECT_FALSE(ui.program().lesson()->taken_over());
+    EXPECT_FALSE(ui.lesson()->taken_over());
     ASSERT_TRUE(ui.exists("bring_back")) << "the notice offers the user's branch";
     ui.click("bring_back");
-    EXPECT_TRUE(ui.program().lesson()->taken_over());
+    EXPECT_TRUE(ui.lesson()->taken_over());
     EXPECT_EQ(app_tests::inputs_of(ui.session()), user_inputs);
     EXPECT_EQ(ui.session().now(), left_time);
     ui.key(ImGuiKey_Z, ImGuiMod_Ctrl);
@@ -103,11 +103,11 @@ TEST(UserBranch, can_be_shown_again_from_any_step_of_the_lesson) {
     ui.click("title_menu");
     ui.run_frames(30);
     ui.click("own_future");
-    EXPECT_TRUE(ui.program().lesson()->taken_over());
+    EXPECT_TRUE(ui.lesson()->taken_over());
     EXPECT_EQ(app_tests::inputs_of(ui.session()), user_inputs);
     ui.program().apply(app::ReturnToLesson{});
-    EXPECT_EQ(ui.program().lesson()->step(), 0U);
-    const auto& compiled = ui.program().lesson()->compiled_step();
+    EXPECT_EQ(ui.lesson()->step(), 0U);
+    const auto& compiled = ui.lesson()->compiled_step();
     EXPECT_EQ(sim::digest(ui.world()), sim::digest(lesson.episodes[compiled.episode].run().at(ui.session().now())));
 }
 
@@ -127,13 +127,13 @@ TEST(UserBranch, without_inputs_is_not_offered) {
     ui.program().apply(app::TakeOver{});
     ui.run_frames(2);
     ui.click("lesson_return");
-    EXPECT_FALSE(ui.program().lesson()->user_branch());
+    EXPECT_FALSE(ui.lesson()->user_branch());
     EXPECT_FALSE(ui.exists("bring_back"));
 }
 
 TEST(Lesson, title_follows_the_language_after_leaving_the_lesson) {
     Interface ui({.scenario = {}, .settings = {.language = "zh"}, .lesson = "vote-refused"});
-    const lesson::Texts title = ui.program().lesson()->lesson().lesson.title;
+    const lesson::Texts title = ui.lesson()->lesson().lesson.title;
     ui.program().apply(app::LeaveLesson{});
     const auto begins_with = [&](std::string_view language) {
         return ui.program().window_title().starts_with(title.in(language));
@@ -167,7 +167,7 @@ TEST(AutosaveFile, is_not_written_on_exit_if_nothing_changed) {
     Interface ui;
     ui.pause_at(600 * kMs);
     EXPECT_FALSE(ui.program().close());
-    EXPECT_FALSE(ui.program().autosave().writer().load_last());
+    EXPECT_FALSE(ui.autosave().writer().load_last());
 }
 
 TEST(Branches, name_says_the_leader_if_the_input_targets_the_leader) {

@@ -111,7 +111,7 @@ TEST(Calm, a_lesson_shows_at_most_six_controls_and_its_answers) {
             std::erase_if(controls, [](const std::string& id) { return id.starts_with("choice"); });
             EXPECT_THAT(controls, testing::AllOf(testing::SizeIs(testing::Le(6)), testing::Contains("lesson_back")))
                 << ui.program().screen().address();
-            if (ui.program().screen().is_finished()) break;
+            if (ui.is_finished()) break;
         }
     }
 }

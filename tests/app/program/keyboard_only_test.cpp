@@ -48,14 +48,14 @@ TEST(KeyboardOnly, tab_goes_on_from_a_control_that_has_become_disabled) {
 
 TEST(KeyboardOnly, the_solved_questions_of_a_kind_lead_to_the_next_item) {
     Interface ui({.page = "question=safe"});
-    const app::CourseItem* question = ui.program().screen().item();
-    while (!ui.program().screen().is_finished()) {
+    const app::CourseItem* question = ui.course_item();
+    while (!ui.is_finished()) {
         if (quiz_of(ui).given() != nullptr) tab_and_enter(ui, "practice.next");
         tab_and_enter(ui, "choice_" + quiz_of(ui).quiz().correct);
         ASSERT_NE(quiz_of(ui).given(), nullptr);
     }
     tab_and_enter(ui, "next_item");
-    EXPECT_NE(ui.program().screen().item(), question);
+    EXPECT_NE(ui.course_item(), question);
     if (!ui.program().is_on_page()) ui.key(ImGuiKey_F6); // moves the focus to the controls
     EXPECT_TRUE(tab_to(ui, "main_menu"));
 }
@@ -63,27 +63,27 @@ TEST(KeyboardOnly, the_solved_questions_of_a_kind_lead_to_the_next_item) {
 TEST(KeyboardOnly, a_challenge_is_solved_and_leads_to_the_next_item) {
     Interface ui({.page = "challenge=elect-a-leader"});
     tab_and_enter(ui, "timeout A");
-    for (int move = 0; move < 10 && !ui.program().screen().is_finished(); ++move) {
+    for (int move = 0; move < 10 && !ui.is_finished(); ++move) {
         const auto exchange =
             std::ranges::find_if(ui.items(), [](const auto& item) { return item.label.starts_with("exchange"); });
         ASSERT_NE(exchange, ui.items().end());
         tab_and_enter(ui, ui.enabled("quiz.yes") ? "quiz.yes" : std::string(exchange->label));
     }
-    ASSERT_TRUE(ui.program().screen().is_finished());
+    ASSERT_TRUE(ui.is_finished());
     ui.run_frames(200); // the last message lands
-    const app::CourseItem* challenge = ui.program().screen().item();
+    const app::CourseItem* challenge = ui.course_item();
     tab_and_enter(ui, "next_item");
-    EXPECT_NE(ui.program().screen().item(), challenge);
+    EXPECT_NE(ui.course_item(), challenge);
 }
 
 TEST(KeyboardOnly, enter_on_the_buttons_of_a_lesson_leads_through_it_and_to_the_next_item) {
     Interface ui({.settings = {.reduced_motion = true}, .lesson = "vote-refused"});
-    const app::CourseItem* lesson = ui.program().screen().item();
+    const app::CourseItem* lesson = ui.course_item();
     ui.key(ImGuiKey_F6); // moves the focus to the controls
     tab_and_enter(ui, "lesson_continue");
-    for (int i = 0; i < 100 && ui.program().screen().item() == lesson; ++i)
+    for (int i = 0; i < 100 && ui.course_item() == lesson; ++i)
         ui.key(ImGuiKey_Enter);
-    EXPECT_NE(ui.program().screen().item(), lesson);
+    EXPECT_NE(ui.course_item(), lesson);
     EXPECT_TRUE(tab_to(ui, "main_menu"));
 }
 
@@ -127,9 +127,9 @@ TEST(KeyboardOnly, next_leads_from_the_home_page_along_the_whole_core_path_and_t
     const app::Course& course = ui.program().course();
     ui.key(ImGuiKey_Enter);
     for (const app::CourseItem* item : course.core_path().items()) {
-        ASSERT_EQ(ui.program().screen().item(), item) << item->key();
+        ASSERT_EQ(ui.course_item(), item) << item->key();
         if (item == course.exam()) break;
-        for (int i = 0; i < kMaxKeysPerItem && ui.program().screen().item() == item && !HasFailure(); ++i)
+        for (int i = 0; i < kMaxKeysPerItem && ui.course_item() == item && !HasFailure(); ++i)
             go_on(ui);
         EXPECT_TRUE(course.is_done(*item)) << item->key();
     }

@@ -35,7 +35,7 @@ void expect_large(const render::Scene& stage, float height) {
 }
 
 void finish_and_draw_step(Interface& ui) {
-    while (ui.program().lesson()->phase() != app::LessonPlayer::Phase::Finished)
+    while (ui.lesson()->phase() != app::LessonPlayer::Phase::Finished)
         ui.program().apply(app::ContinueLesson{});
     ui.run_frames(2);
 }
@@ -50,18 +50,18 @@ TEST_P(PresentedLesson, has_large_text_and_shows_what_it_highlights) {
                       .settings = {.language = language, .presenting = true, .reduced_motion = true},
                       .size = size,
                       .lesson = GetParam()});
-        const lesson::CompiledLesson& lesson = ui.program().lesson()->lesson();
+        const lesson::CompiledLesson& lesson = ui.lesson()->lesson();
         for (std::size_t step = 0; step < lesson.steps.size(); step += 3) {
             ui.program().apply(app::GoToStep{step});
             ui.run_frames(2);
             finish_and_draw_step(ui);
             EXPECT_GE(base_font_size(), fonts::imgui_size(render::kMinNormalTextFraction * size.y) - 0.5F);
-            expect_large(ui.program().memory().stage, size.y);
+            expect_large(ui.memory().stage, size.y);
             const app::LessonFocus focus = app::focus_of(lesson, step, ui.world());
             EXPECT_TRUE(!focus.points_at(app::Panel::Timeline) || app_tests::window_of("###timeline") != nullptr);
             EXPECT_TRUE(!focus.points_at(app::Panel::Events) || app_tests::window_of("###events") != nullptr);
             EXPECT_TRUE(!focus.points_at(app::Panel::Inspector) || app_tests::window_of("###node") != nullptr);
-            picture_tests::expect_highlights(ui.program().memory().stage, app::view_with_focus({}, focus));
+            picture_tests::expect_highlights(ui.memory().stage, app::view_with_focus({}, focus));
             ASSERT_FALSE(HasFailure()) << lesson.step(step).id << ", " << size.x << ", " << language;
         }
     }
@@ -88,7 +88,7 @@ TEST(Present, hides_the_side_panel_until_tab_is_pressed) {
     for (const int nodes : {1, 5, 9}) {
         Interface ui({.scenario = app_tests::quiet_scenario(nodes), .settings = {.presenting = true}});
         ui.pause_at(500'000);
-        expect_large(ui.program().memory().stage, 1000);
+        expect_large(ui.memory().stage, 1000);
         EXPECT_FALSE(app_tests::window_of("###panel") != nullptr);
         ui.key(ImGuiKey_Tab);
         ui.run_frames(2);
@@ -113,10 +113,10 @@ struct StageSizes {
 
 StageSizes measure_stage(Interface& ui) {
     StageSizes found{.text_size = 1e6F};
-    for (const render::HitArea& hit : ui.program().memory().stage.hits) {
+    for (const render::HitArea& hit : ui.memory().stage.hits) {
         if (std::holds_alternative<render::NodeTarget>(hit.target)) found.node_radius = hit.radius;
     }
-    for (const render::Shape& shape : ui.program().memory().stage.shapes) {
+    for (const render::Shape& shape : ui.memory().stage.shapes) {
         const auto* text = std::get_if<render::Text>(&shape);
         if (text != nullptr && text->weight == render::Weight::SemiBold && text->text.size() > 4)
             found.text_size = std::min(found.text_size, text->size);

@@ -113,7 +113,7 @@ TEST(Navigation, switching_between_two_runs_displaces_no_earlier_run) {
     ui.apply(app::OpenLink{"#lesson=vote-refused"});
     ui.apply(app::ApplyInputs{sim::Isolate{0}});
     ui.choose({"place_play", "back", "place_play", "back"});
-    EXPECT_EQ(ui.program().autosave().earlier().size(), 1U);
+    EXPECT_EQ(ui.autosave().earlier().size(), 1U);
 }
 
 TEST(Navigation, every_place_and_topic_has_a_link_and_suits_a_finger) {
@@ -143,7 +143,7 @@ TEST(Navigation, presenting_hides_the_places_but_the_menu_has_them) {
 TEST(Navigation, a_film_from_teach_has_a_run_to_show) {
     Interface ui({.page = "place=teach"});
     ui.choose({"teach.film"});
-    EXPECT_EQ(ui.overlays().dialog, app::Dialog::Film);
+    EXPECT_EQ(ui.overlays().dialog, app::PlayDialog::Film);
     EXPECT_GT(ui.session().end(), sim::kSecond);
 }
 

@@ -15,7 +15,7 @@ const std::array<std::pair<const char*, const char*>, 2> kNextAndBack{{{"→", "
 TEST(NextAndBack, go_through_the_steps_of_a_lesson_without_leaving_it) {
     for (const auto& [next, back] : kNextAndBack) {
         Interface ui({.lesson = "walkthrough"});
-        const app::LessonPlayer& lesson = *ui.program().lesson();
+        const app::LessonPlayer& lesson = *ui.lesson();
         ui.press(next);
         EXPECT_EQ(lesson.step(), 1U);
         ui.press(back);
@@ -45,7 +45,7 @@ TEST(NextAndBack, key_that_is_held_down_does_not_run_through_a_lesson) {
     Interface ui({.lesson = "walkthrough"});
     ImGui::GetIO().AddKeyEvent(ImGuiKey_RightArrow, true);
     ui.run_frames(60);
-    EXPECT_EQ(ui.program().lesson()->step(), 1U);
+    EXPECT_EQ(ui.lesson()->step(), 1U);
 }
 
 TEST(NextAndBack, at_the_end_of_a_lesson_they_and_enter_do_what_its_highlighted_button_does) {
@@ -53,7 +53,7 @@ TEST(NextAndBack, at_the_end_of_a_lesson_they_and_enter_do_what_its_highlighted_
     const auto title_after = [](const std::string& key) {
         Interface ui({.lesson = "vote-refused"});
         ui.press("End");
-        while (!ui.program().lesson()->at_end())
+        while (!ui.lesson()->at_end())
             ui.apply(app::ContinueLesson{});
         const std::string lesson_title = ui.program().window_title();
         if (key.empty()) {
@@ -110,7 +110,7 @@ TEST(Replay, plays_the_step_again_and_is_beside_back_on_a_phone_too) {
         Interface ui({.size = is_phone ? ImVec2{393, 660} : ImVec2{1280, 720},
                       .lesson = "walkthrough",
                       .pointing_device = is_phone ? app::PointingDevice::Touch : app::PointingDevice::Mouse});
-        const app::LessonPlayer& lesson = *ui.program().lesson();
+        const app::LessonPlayer& lesson = *ui.lesson();
         EXPECT_FALSE(ui.enabled("lesson_replay")) << "nothing moves in the first step";
         while (lesson.phase() != Phase::Playing)
             ui.press("→");

@@ -72,7 +72,7 @@ TEST(PlayAgain, says_whether_the_rule_makes_a_difference) {
 
 TEST(UserBranch, plays_at_the_default_speed_after_a_slow_step) {
     Interface ui({.scenario = {}, .lesson = "walkthrough"});
-    const lesson::CompiledLesson& lesson = ui.program().lesson()->lesson();
+    const lesson::CompiledLesson& lesson = ui.lesson()->lesson();
     std::size_t slow = 0;
     while (app::speed_of(lesson.step(slow)) >= app::kDefaultSpeed)
         ++slow;

@@ -38,10 +38,10 @@ TEST(AutosaveFile, new_input_is_appended_but_an_input_in_the_past_rewrites_the_f
     ui.type("1");
     ui.key(ImGuiKey_K);
     const auto written_by = [&ui](ImGuiKey key) {
-        const std::uint64_t before = ui.program().autosave().writer().bytes_written();
+        const std::uint64_t before = ui.autosave().writer().bytes_written();
         ui.key(key);
         EXPECT_EQ(file::current_inputs(autosaved_scenario(ui)), app_tests::inputs_of(ui.session()));
-        return ui.program().autosave().writer().bytes_written() - before;
+        return ui.autosave().writer().bytes_written() - before;
     };
     const auto file_size = std::filesystem::file_size(ui.folder() / "state" / "last.json");
     ui.pause_at(700 * kMs);
@@ -129,8 +129,8 @@ TEST(AutosaveFile, new_run_sets_the_previous_one_aside) {
         EXPECT_EQ(app_tests::inputs_of(ui.session()), first);
         EXPECT_FALSE(ui.session().playing());
         EXPECT_EQ(file::current_inputs(autosaved_scenario(ui)), first);
-        ASSERT_EQ(ui.program().autosave().earlier().size(), 2U);
-        ui.program().apply(app::ContinueEarlierRun{ui.program().autosave().earlier()[0].path});
+        ASSERT_EQ(ui.autosave().earlier().size(), 2U);
+        ui.program().apply(app::ContinueEarlierRun{ui.autosave().earlier()[0].path});
         EXPECT_EQ(app_tests::inputs_of(ui.session()), second);
         EXPECT_EQ(file::current_inputs(autosaved_scenario(ui)), second);
     }
@@ -138,10 +138,10 @@ TEST(AutosaveFile, new_run_sets_the_previous_one_aside) {
     for (int i = 0; i < 12; ++i) {
         Interface ui(setup);
         kill_node(ui, "1");
-        EXPECT_LE(ui.program().autosave().earlier().size(), 9U);
+        EXPECT_LE(ui.autosave().earlier().size(), 9U);
     }
     Interface ui(setup);
-    EXPECT_EQ(ui.program().autosave().earlier().size(), 9U);
+    EXPECT_EQ(ui.autosave().earlier().size(), 9U);
 }
 
 TEST(AutosaveFile, continued_run_keeps_its_file_and_its_inputs_can_be_undone) {
@@ -159,7 +159,7 @@ TEST(AutosaveFile, continued_run_keeps_its_file_and_its_inputs_can_be_undone) {
     }
     Interface ui(setup);
     ui.choose({"place_learn", "continue_last"});
-    EXPECT_TRUE(ui.program().autosave().earlier().empty());
+    EXPECT_TRUE(ui.autosave().earlier().empty());
     ui.key(ImGuiKey_Z, ImGuiMod_Ctrl);
     EXPECT_EQ(app_tests::inputs_of(ui.session()).size(), 1U);
     EXPECT_EQ(ui.session().now(), 700 * kMs);
@@ -178,13 +178,13 @@ TEST(AutosaveFile, run_replaced_by_another_can_be_continued_without_a_restart) {
     ui.key(ImGuiKey_K);
     ui.pause_at(900 * kMs);
     const auto inputs = app_tests::inputs_of(ui.session());
-    EXPECT_TRUE(ui.program().autosave().earlier().empty()) << "the current run is not listed";
+    EXPECT_TRUE(ui.autosave().earlier().empty()) << "the current run is not listed";
     ui.program().apply(app::OpenFile{app_tests::assets() / "scenarios" / "story.json"});
-    ASSERT_EQ(ui.program().autosave().earlier().size(), 1U);
-    ui.program().apply(app::ContinueEarlierRun{ui.program().autosave().earlier()[0].path});
+    ASSERT_EQ(ui.autosave().earlier().size(), 1U);
+    ui.program().apply(app::ContinueEarlierRun{ui.autosave().earlier()[0].path});
     EXPECT_EQ(app_tests::inputs_of(ui.session()), inputs);
     EXPECT_EQ(ui.session().now(), 900 * kMs) << "the time at which the run was left";
-    EXPECT_TRUE(ui.program().autosave().earlier().empty());
+    EXPECT_TRUE(ui.autosave().earlier().empty());
     EXPECT_EQ(file::current_inputs(autosaved_scenario(ui)), inputs);
 }
 

@@ -15,7 +15,7 @@ TEST(PhoneTable, has_wide_cells_throughout_log_matching) {
     const std::size_t steps = shipped_lesson("log-matching").steps.size();
     for (std::size_t step = 0; step < steps; ++step) {
         ui.apply(app::GoToStep{step});
-        for (const render::HitArea& area : ui.program().memory().stage.hits) {
+        for (const render::HitArea& area : ui.memory().stage.hits) {
             if (!std::holds_alternative<render::EntryTarget>(area.target)) continue;
             ASSERT_GE(area.rect.value().width, 22) << "step " << step + 1;
         }

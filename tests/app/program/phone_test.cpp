@@ -41,8 +41,9 @@ TEST(Phone, shows_dialog_buttons_without_scrolling) {
     std::size_t turn = 0;
     for (const ImVec2 size : kScreens) {
         for (const char* language : tests::in_turn(kLanguages, turn++)) {
-            for (const app::Dialog dialog : {app::Dialog::NewCluster, app::Dialog::Timing, app::Dialog::RunUntil,
-                                             app::Dialog::Film, app::Dialog::Open, app::Dialog::Save}) {
+            for (const app::Dialog dialog : std::initializer_list<app::Dialog>{
+                     app::PlayDialog::NewCluster, app::PlayDialog::Timing, app::PlayDialog::RunUntil,
+                     app::PlayDialog::Film, app::Dialog::Open, app::Dialog::Save}) {
                 Interface ui = phone_interface(size, {}, language);
                 ui.pause_at(500'000);
                 ui.apply(app::ShowDialog{dialog});
@@ -53,7 +54,7 @@ TEST(Phone, shows_dialog_buttons_without_scrolling) {
                 ASSERT_NE(window, nullptr);
                 for (const char* button : {"accept", "cancel"})
                     EXPECT_TRUE(is_tappable_within(ui, button, window->Rect()))
-                        << button << " of dialog " << static_cast<int>(dialog) << ", " << describe_size(size)
+                        << button << " of dialog " << app_tests::describe(dialog) << ", " << describe_size(size)
                         << language;
             }
         }
@@ -62,7 +63,7 @@ TEST(Phone, shows_dialog_buttons_without_scrolling) {
 
 TEST(Phone, keeps_the_active_field_above_the_keyboard) {
     Interface ui = phone_interface({393, 660});
-    ui.apply(app::ShowDialog{app::Dialog::NewCluster});
+    ui.apply(app::ShowDialog{app::PlayDialog::NewCluster});
     ui.click("more_settings");
     ui.run_frames(5); // the focus moves to the first control
     EXPECT_GT(ui.rect_of("seed").value().bottom(), 390) << "otherwise the field would be visible anyway";
@@ -75,7 +76,7 @@ TEST(Phone, notices_do_not_cover_nodes) {
     const auto expect_nodes_uncovered = [](Interface& ui, const std::string& context) {
         const ImGuiWindow* notice = app_tests::window_of("###notice");
         ASSERT_NE(notice, nullptr) << context;
-        const app::FrameMemory& memory = ui.program().memory();
+        const app::FrameMemory& memory = ui.memory();
         for (const render::HitArea& area : memory.stage.hits) {
             if (!std::holds_alternative<render::NodeTarget>(area.target) || area.rect) continue;
             const render::Point at = area.a + memory.stage_corner;
@@ -127,7 +128,7 @@ TEST(Phone, first_step_has_a_button_that_leaves_the_lesson) {
         for (const ImVec2 size : {kScreens[0], kScreens[1], kScreens[2]}) {
             Interface ui = phone_interface(size, "walkthrough", language);
             ui.choose({"home", "place_play"});
-            EXPECT_EQ(ui.program().lesson(), nullptr) << describe_size(size);
+            EXPECT_EQ(ui.lesson(), nullptr) << describe_size(size);
         }
     }
 }
@@ -146,9 +147,9 @@ TEST(Phone, shows_the_followers_table_when_a_step_refers_to_it) {
             Interface ui = phone_interface(size, "log-matching", language);
             ui.apply(app::OpenLesson{path, {}});
             int steps = 0;
-            for (std::size_t step = 0; step < ui.program().lesson()->lesson().steps.size(); ++step) {
+            for (std::size_t step = 0; step < ui.lesson()->lesson().steps.size(); ++step) {
                 ui.apply(app::GoToStep{step});
-                if (!app::focus_of(*ui.program().lesson(), ui.world()).points_at(app::Panel::Inspector)) continue;
+                if (!app::focus_of(*ui.lesson(), ui.world()).points_at(app::Panel::Inspector)) continue;
                 const std::string where = describe_size(size) + language + ", step " + std::to_string(step + 1);
                 const ImGuiWindow* panel = app_tests::window_of("###node");
                 ASSERT_NE(panel, nullptr) << where;
@@ -227,8 +228,8 @@ TEST(Phone, last_step_hides_the_timeline_and_fits_the_explore_button) {
     for (const ImVec2 size : kScreens) {
         for (const char* language : {"en", "zh"}) {
             Interface ui = phone_interface(size, "walkthrough", language);
-            ui.apply(app::GoToStep{ui.program().lesson()->lesson().steps.size() - 1});
-            while (ui.program().lesson()->phase() != app::LessonPlayer::Phase::Finished)
+            ui.apply(app::GoToStep{ui.lesson()->lesson().steps.size() - 1});
+            while (ui.lesson()->phase() != app::LessonPlayer::Phase::Finished)
                 ui.apply(app::ContinueLesson{});
             EXPECT_EQ(app_tests::window_of("###timeline"), nullptr) << describe_size(size);
             const render::Rect card = ui.run().layout().lesson_card.value().rect;
@@ -272,9 +273,9 @@ TEST(Phone, scrolls_to_the_answer_when_a_what_if_branch_is_shown) {
     ui.pause_at(1'450'000);
     ui.apply(app::AskWhyNot{why::Claim(why::Committed{1, 3})});
     ui.run_frames(2);
-    for (int frame = 0; frame < 500 && ui.program().data().trials_running; ++frame)
+    for (int frame = 0; frame < 500 && ui.data().trials_running; ++frame)
         ui.run_frames(1);
-    ASSERT_FALSE(ui.program().data().trials->empty());
+    ASSERT_FALSE(ui.data().trials->empty());
     ui.wheel(ui.rect_of("reason_1").value().center(), -2);
     ui.run_frames(20);
     ASSERT_GT(app_tests::window_of("###why")->Scroll.y, 0);
@@ -340,13 +341,13 @@ TEST_P(PhoneTest, shows_all_entries_that_a_step_highlights) {
                       .size = size,
                       .lesson = GetParam(),
                       .pointing_device = app::PointingDevice::Touch});
-        const std::size_t steps = ui.program().lesson()->lesson().steps.size();
+        const std::size_t steps = ui.lesson()->lesson().steps.size();
         for (std::size_t step = 0; step < steps; ++step) {
             ui.apply(app::GoToStep{step});
-            if (ui.program().lesson()->phase() == app::LessonPlayer::Phase::Playing)
+            if (ui.lesson()->phase() == app::LessonPlayer::Phase::Playing)
                 ui.apply(app::ContinueLesson{}); // to the end of the step
             ui.run_frames(2);
-            for (const sim::TextTarget& spot : app::focus_of(*ui.program().lesson(), ui.world()).pointed_spots) {
+            for (const sim::TextTarget& spot : app::focus_of(*ui.lesson(), ui.world()).pointed_spots) {
                 const auto* target = std::get_if<render::Target>(&spot);
                 if (target == nullptr || !std::holds_alternative<render::EntryTarget>(*target)) continue;
                 const auto& entry = std::get<render::EntryTarget>(*target);

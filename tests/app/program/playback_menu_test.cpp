@@ -32,7 +32,7 @@ TEST(PlaybackMenu, palette_knows_real_time_and_start_over) {
         ui.press("Enter");
     }
     EXPECT_EQ(ui.session().speed(), 1);
-    EXPECT_EQ(ui.overlays().dialog, app::Dialog::NewCluster);
+    EXPECT_EQ(ui.overlays().dialog, app::PlayDialog::NewCluster);
 }
 
 } // namespace

@@ -59,7 +59,7 @@ TEST_P(RandomInput, leaves_the_lesson_valid) {
         if (HasFatalFailure()) return;
     }
     expect_valid_run(ui);
-    const app::LessonPlayer* lesson = ui.program().lesson();
+    const app::LessonPlayer* lesson = ui.lesson();
     if (lesson == nullptr) return; // the random input left the lesson
     ui.program().apply(app::ShowRun{});
     ui.program().apply(app::ReturnToLesson{});

@@ -79,7 +79,7 @@ TEST_P(TouchScreen, comparison_buttons_are_touch_sized_and_above_the_nodes) {
         const auto rect = ui.rect_of(button);
         ASSERT_TRUE(rect) << button;
         EXPECT_GE(rect->y, bar) << button;
-        EXPECT_LE(rect->bottom(), ui.program().memory().stage_corner.y) << button;
+        EXPECT_LE(rect->bottom(), ui.memory().stage_corner.y) << button;
     }
 }
 
@@ -102,12 +102,13 @@ TEST_P(TouchScreen, menu_items_are_touch_sized) {
 }
 
 TEST_P(TouchScreen, dialog_controls_are_touch_sized) {
-    for (const app::Dialog dialog : {app::Dialog::NewCluster, app::Dialog::Timing, app::Dialog::RunUntil,
-                                     app::Dialog::Help, app::Dialog::BreakIt, app::Dialog::Palette}) {
+    for (const app::Dialog dialog : std::initializer_list<app::Dialog>{
+             app::PlayDialog::NewCluster, app::PlayDialog::Timing, app::PlayDialog::RunUntil, app::Dialog::Help,
+             app::PlayDialog::BreakIt, app::Dialog::Palette}) {
         Interface ui(setup());
         ui.pause_at(500'000);
         ui.apply(app::ShowDialog{dialog});
-        expect_touch_sized(ui, "dialog " + std::to_string(static_cast<int>(dialog)));
+        expect_touch_sized(ui, app_tests::describe(dialog));
     }
 }
 

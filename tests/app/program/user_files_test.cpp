@@ -193,7 +193,7 @@ TEST(UserFiles, typing_in_a_plan_takes_few_writes) {
 TEST(UserFiles, typing_the_name_of_a_bookmark_takes_few_writes) {
     Interface ui;
     ui.pause_at(600 * sim::kMillisecond);
-    ui.apply(app::ShowDialog{app::Dialog::SaveLesson});
+    ui.apply(app::ShowDialog{app::PlayDialog::SaveLesson});
     ui.click("step_text0");
     expect_few_writes_while_typing(ui, "last.json");
 }
@@ -238,7 +238,7 @@ TEST(UserFiles, a_moment_that_is_too_late_for_a_challenge_begins_no_draft) {
 file::Scenario leave_draft_of_lesson(const TempFolder& folder) {
     Interface ui(window_of_user(folder));
     ui.pause_at(600 * sim::kMillisecond);
-    ui.apply(app::ShowDialog{app::Dialog::SaveLesson});
+    ui.apply(app::ShowDialog{app::PlayDialog::SaveLesson});
     fill_field(ui, "step_text0", "A leader is elected.");
     fill_field(ui, "title", "Week 2");
     ui.click("back_to_run");

@@ -36,7 +36,7 @@ TEST(WebPage, carries_a_run_a_lesson_or_the_students_copy) {
     open_as_file(ui, "mine.json", read_text_file(assets() / "templates" / "lesson.json"));
     save_and_open_web_page(ui);
     EXPECT_EQ(ui.program().screen().title(), "My lesson");
-    EXPECT_NE(ui.program().lesson(), nullptr);
+    EXPECT_NE(ui.lesson(), nullptr);
 
     ui.apply(app::OpenLink{"#lesson=vote-refused"});
     save_and_open_web_page(ui);

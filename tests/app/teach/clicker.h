@@ -30,7 +30,7 @@ inline void press_and_release(Interface& ui, ImGuiKey key) {
 
 // Skips the animation of a lesson's step with a press. If it would end before that press, this waits instead.
 inline void finish_animation(Interface& ui) {
-    const app::LessonPlayer* lesson = ui.program().is_on_page() ? nullptr : ui.program().lesson();
+    const app::LessonPlayer* lesson = ui.program().is_on_page() ? nullptr : ui.lesson();
     while (lesson != nullptr && lesson->phase() == app::LessonPlayer::Phase::Playing) {
         const auto remaining = static_cast<double>(lesson->compiled_step().end - ui.session().now());
         if (remaining / ui.session().speed() > 0.1 * sim::kSecond) {

@@ -155,7 +155,7 @@ TEST(Lecture, clicker_returns_from_a_run_that_was_opened_on_the_way) {
         ASSERT_FALSE(ui.program().is_on_page());
         for (int presses = 0; presses < 30 && !ui.program().is_on_page(); ++presses)
             click_remote(ui, key);
-        EXPECT_EQ(ui.program().screen().item()->id, "elect-a-leader");
+        EXPECT_EQ(ui.course_item()->id, "elect-a-leader");
     }
 }
 
@@ -175,7 +175,7 @@ TEST(Lecture, goes_on_past_an_item_that_this_version_lacks) {
     start_lecture_of(ui, {"lesson=from-the-future", "challenge=elect-a-leader"});
     EXPECT_THAT(projected(ui), HasSubstr("lesson=from-the-future: item: is unknown"));
     click_remote(ui, ImGuiKey_PageDown);
-    EXPECT_EQ(ui.program().screen().item()->id, "elect-a-leader");
+    EXPECT_EQ(ui.course_item()->id, "elect-a-leader");
 }
 
 TEST(Lecture, shows_what_follows_from_a_crash_at_the_end_of_a_run) {
@@ -222,7 +222,7 @@ TEST(Lecture, narration_keeps_its_size_through_questions_and_answers) {
                            .presenting = true};
     std::set<float> sizes;
     for (; item_index(ui) == 3; click_remote(ui, ImGuiKey_PageDown)) {
-        const app::RunContext context = dynamic_cast<const app::RunScreen&>(program.screen()).context(window);
+        const app::RunContent context = ui.run().content(window);
         ui.in_frame([&] { sizes.insert(app::LessonCard().plan(style, context, {1024, 768}).text_size); });
     }
     EXPECT_THAT(sizes, testing::ElementsAre(testing::Gt(app::kNormal)));
@@ -276,12 +276,12 @@ TEST(ShowOfHands, takes_clicks_and_no_letters_and_the_clicker_reveals_the_answer
     ui.type("1");
     ui.choose({"hands_1_2_5", "hands_1_2_-1", "hands_1_2_-1"});
     ui.press("PgDn");
-    EXPECT_FALSE(ui.program().lesson()->is_asking());
-    EXPECT_FALSE(ui.program().lesson()->pending_choice()) << "4 to 4 is a tie";
+    EXPECT_FALSE(ui.lesson()->is_asking());
+    EXPECT_FALSE(ui.lesson()->pending_choice()) << "4 to 4 is a tie";
     ui.press("PgUp");
     ui.choose({"show_of_hands", "hands_1_2_1"});
     ui.press("PgDn");
-    EXPECT_EQ(ui.program().lesson()->pending_choice().value().chosen, 1U);
+    EXPECT_EQ(ui.lesson()->pending_choice().value().chosen, 1U);
 }
 
 } // namespace

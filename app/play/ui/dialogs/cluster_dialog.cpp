@@ -11,6 +11,7 @@
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
 #include "app/play/session/cluster_form.h"
+#include "app/play/session/play_overlays.h"
 #include "app/play/session/run_actions.h"
 #include "app/play/text/unusual_settings_text.h"
 #include "render/scene/format.h"
@@ -265,7 +266,7 @@ void set_up_button(const Style& style, const Cluster* cluster, Actions& actions)
 void ClusterDialog::init(const DialogContext& context, Dialog dialog) {
     open_dialog_ = dialog;
     focus_requested_ = true;
-    if (dialog == Dialog::Timing) {
+    if (dialog == PlayDialog::Timing) {
         base_config_ = context.session.world().config;
         form_ = cluster_form_of({.config = base_config_});
     } else {
@@ -276,7 +277,8 @@ void ClusterDialog::init(const DialogContext& context, Dialog dialog) {
 }
 
 std::variant<Cluster, ClusterFormProblem> ClusterDialog::parse() const {
-    return open_dialog_ == Dialog::Timing ? read_timing(form_, base_config_) : read_cluster_form(form_, base_config_);
+    return open_dialog_ == PlayDialog::Timing ? read_timing(form_, base_config_)
+                                              : read_cluster_form(form_, base_config_);
 }
 
 bool ClusterDialog::draw_fields(const Style& style) {
@@ -304,7 +306,7 @@ bool ClusterDialog::draw_fields(const Style& style) {
 
     const bool focus = std::exchange(focus_requested_, false);
     choice_focused_ = false;
-    const bool is_new = open_dialog_ == Dialog::NewCluster;
+    const bool is_new = open_dialog_ == PlayDialog::NewCluster;
     if (is_new) {
         if (shows_all_) group_heading(style, "setup.group_cluster", true);
         choice_focused_ = node_count_row(style, form_, focus);
@@ -350,7 +352,7 @@ bool ClusterDialog::draw_fields(const Style& style) {
 
 void ClusterDialog::show(const Style& style, const DialogContext& context, Dialog dialog, Actions& actions) {
     if (open_dialog_ != dialog) init(context, dialog);
-    const bool is_new = dialog == Dialog::NewCluster;
+    const bool is_new = dialog == PlayDialog::NewCluster;
     const char* id = shows_all_ ? "cluster_window_all" : "cluster_window"; // the long form gets a position of its own
     const std::string_view title = style.text(is_new ? "setup.title" : "setup.timing_title");
     const float width = is_new && shows_all_ ? kNewClusterWidth : kTimingWidth;

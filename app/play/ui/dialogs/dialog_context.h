@@ -1,5 +1,4 @@
-// What the program offers to its dialogs. A dialog may open in front of any screen, so it concerns the run that was
-// shown last.
+// What the dialogs of Play read. They concern the run that was shown last.
 #pragma once
 
 #include "app/framework/ui/window_context.h"
@@ -25,8 +24,7 @@ struct DialogContext {
     const LessonDraft& lesson_draft;
     RunPolicy policy;
 
-    std::string suggested_path; // the initial path of a file dialog
-    std::string saved_file;     // saving may overwrite this file without confirmation
+    std::string suggested_path; // for a film
     // The formats that can be recorded, once the film dialog is open and the platform has named them.
     std::optional<FilmKinds> film_kinds;
     std::optional<FilmProgress> film;   // while one is being recorded

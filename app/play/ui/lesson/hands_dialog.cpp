@@ -9,12 +9,12 @@
 #include <numeric>
 
 #include "app/framework/text/text_analysis.h"
+#include "app/framework/ui/key_input.h"
 #include "app/framework/ui/page_widgets.h"
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
 #include "app/play/lesson/lesson_actions.h"
 #include "app/play/lesson/lesson_text.h"
-#include "app/play/ui/shared/shortcuts.h"
 #include "render/scene/sentence.h"
 
 namespace app {

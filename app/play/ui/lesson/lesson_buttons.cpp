@@ -8,6 +8,7 @@
 #include "app/framework/text/text_analysis.h"
 #include "app/framework/ui/widgets.h"
 #include "app/play/lesson/lesson_actions.h"
+#include "app/play/session/play_overlays.h"
 #include "third_party/imgui/outlines.h"
 
 namespace app {
@@ -118,7 +119,7 @@ std::optional<ExtraButton> extra_button(const Style& style, const RunContext& co
     const auto fits = [&](std::string_view key) { return row_button_width(style, key) <= available_width; };
     if (context.lesson->is_asking()) {
         if (available_width < kMinWidthForClass * style.em || !fits("hands.title")) return std::nullopt;
-        return ExtraButton{"###show_of_hands", "hands.title", ShowDialog{Dialog::ShowOfHands}};
+        return ExtraButton{"###show_of_hands", "hands.title", ShowDialog{PlayDialog::ShowOfHands}};
     }
 
     // An introduction and further reading have no event to explain.

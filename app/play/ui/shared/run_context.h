@@ -25,7 +25,8 @@ struct RunContent {
     const PanelData& data;
     const LessonFocus& focus; // the parts that the lesson asks for, or all without one; the layout may leave some out
     std::string_view scenario_hint;           // may be empty
-    std::span<const EarlierRun> earlier_runs; // for the menu
+    std::span<const RecentFile> recent_files; // for the menu
+    std::span<const EarlierRun> earlier_runs; // likewise
     double speed = 0; // the current playback speed; the session holds the speed that the user selected
     double usual_speed = kDefaultSpeed; // higher for a run with long timeouts
     bool is_finished = false;           // the user is at the end of the lesson or scenario, outside a lecture

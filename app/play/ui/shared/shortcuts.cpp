@@ -4,6 +4,9 @@
 
 #include <algorithm>
 
+#include "app/framework/ui/key_input.h"
+#include "app/play/session/play_overlays.h"
+
 namespace app {
 namespace {
 
@@ -85,7 +88,7 @@ bool is_navigation_key(ImGuiKey key) {
 
 // The fields of a show of hands take only digits, so they leave the keys of a clicker alone.
 bool is_typing_text(const Overlays& overlays) {
-    return ImGui::GetIO().WantTextInput && overlays.dialog != Dialog::ShowOfHands;
+    return ImGui::GetIO().WantTextInput && overlays.dialog != PlayDialog::ShowOfHands;
 }
 
 // Returns whether a text field, an open menu or the focused control consumes the key.
@@ -111,12 +114,10 @@ bool is_captured(ImGuiKey key, const CommandState& state) {
 }
 
 bool works_in(Dialog dialog, const CommandInfo& command) {
-    switch (dialog) {
-        case Dialog::None: return true;
-        case Dialog::Help: return (command.traits & WorksInHelp) != 0;
-        case Dialog::ShowOfHands: return (command.traits & (WorksInDialogs | WorksInShowOfHands)) != 0;
-        default: return (command.traits & WorksInDialogs) != 0;
-    }
+    if (dialog == Dialog::None) return true;
+    if (dialog == Dialog::Help) return (command.traits & WorksInHelp) != 0;
+    if (dialog == PlayDialog::ShowOfHands && (command.traits & WorksInShowOfHands) != 0) return true;
+    return (command.traits & WorksInDialogs) != 0;
 }
 
 // Adds the actions of the command that is bound to the key.
@@ -133,30 +134,20 @@ void handle_key(const KeyPress& press, bool repeated, CommandState state, Action
     }
     state.is_repeat = repeated;
     Outcome outcome = outcome_of(command->command, state);
-    if (outcome.why_not) {
-        outcome.why_not->refused = command->command;
-        outcome.why_not->digit = state.digit;
-    }
+    if (outcome.why_not) outcome.why_not->subject = Refusal{command->command, state.digit};
     append(actions, std::move(outcome));
-}
-
-template <class Visitor>
-void for_each_pressed_key(Visitor visit) {
-    for (int key = ImGuiKey_NamedKey_BEGIN; key < ImGuiKey_GamepadStart; ++key) {
-        if (ImGui::IsKeyPressed(static_cast<ImGuiKey>(key))) visit(static_cast<ImGuiKey>(key));
-    }
 }
 
 } // namespace
 
 Actions actions_of_keys(const CommandState& state) {
     Actions actions;
-    for_each_pressed_key([&](ImGuiKey key) {
+    for (const ImGuiKey key : pressed_keys()) {
         const KeyPress press = press_of_key(key);
-        if (is_captured(key, state) || press.shortcut == Key::Digit) return; // a digit alone is read as a character
+        if (is_captured(key, state) || press.shortcut == Key::Digit) continue; // a digit alone is read as a character
         const bool is_repeat = !ImGui::IsKeyPressed(key, false);
         handle_key(press, is_repeat, state, actions);
-    });
+    }
     if (is_typing_text(state.overlays) || state.overlays.menu_open) return actions;
     for (const ImWchar typed : ImGui::GetIO().InputQueueCharacters)
         handle_key(press_of_character(typed), false, state, actions);
@@ -164,42 +155,14 @@ Actions actions_of_keys(const CommandState& state) {
 }
 
 bool is_pressed(Command command) {
-    bool found = false;
-    for_each_pressed_key([&](ImGuiKey key) {
-        found |= ImGui::IsKeyPressed(key, false) && info(command).has(press_of_key(key).shortcut);
+    return std::ranges::any_of(pressed_keys(), [&](ImGuiKey key) {
+        return ImGui::IsKeyPressed(key, /*repeat=*/false) && info(command).has(press_of_key(key).shortcut);
     });
-    return found;
-}
-
-bool is_anything_pressed() {
-    bool is_key_pressed = !ImGui::GetIO().InputQueueCharacters.empty();
-    for_each_pressed_key([&](ImGuiKey) { is_key_pressed = true; });
-    return is_key_pressed || ImGui::IsMouseClicked(ImGuiMouseButton_Left) ||
-           ImGui::IsMouseClicked(ImGuiMouseButton_Right);
-}
-
-bool ends_blank_screen() {
-    bool is_key_pressed = false;
-    for_each_pressed_key(
-        [&](ImGuiKey key) { is_key_pressed |= ImGui::IsKeyPressed(key, /*repeat=*/false) && !ImGui::IsLRModKey(key); });
-    return is_key_pressed || ImGui::IsMouseReleased(ImGuiMouseButton_Left);
 }
 
 void claim_tab_key(const ViewState& view_state, const Overlays& overlays) {
     const bool should_claim = !view_state.keyboard_focus && !overlays.menu_open && overlays.dialog == Dialog::None;
     if (should_claim && !ImGui::GetIO().WantTextInput) ImGui::SetKeyOwner(ImGuiKey_Tab, ImGui::GetID("###our_tab"));
-}
-
-void claim_arrow_keys(const Overlays& overlays) {
-    const ImGuiIO& io = ImGui::GetIO();
-    if (io.NavVisible || io.WantTextInput || overlays.menu_open || overlays.dialog != Dialog::None) return;
-    for (const ImGuiKey key : {ImGuiKey_LeftArrow, ImGuiKey_RightArrow})
-        ImGui::SetKeyOwner(key, ImGui::GetID("###arrows"));
-}
-
-void claim_remote_keys() {
-    for (const ImGuiKey key : {ImGuiKey_PageUp, ImGuiKey_PageDown})
-        ImGui::SetKeyOwner(key, ImGui::GetID("###remote"));
 }
 
 } // namespace app

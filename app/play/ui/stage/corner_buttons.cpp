@@ -9,6 +9,7 @@
 
 #include "app/framework/ui/cards.h"
 #include "app/framework/ui/widgets.h"
+#include "app/play/session/play_overlays.h"
 #include "render/scene/draw.h"
 
 namespace app {
@@ -125,7 +126,7 @@ void corner_buttons(const Style& style, const RunContext& context, const render:
             break;
         case CornerButtonPlan::Kind::BreakIt:
             if (segment_button(style, plan->text + "###break_it", false))
-                actions.emplace_back(ShowDialog{Dialog::BreakIt});
+                actions.emplace_back(ShowDialog{PlayDialog::BreakIt});
             item_tooltip(style, style.text("help.break_it"));
             break;
     }

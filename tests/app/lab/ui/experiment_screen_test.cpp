@@ -66,9 +66,10 @@ TEST(ExperimentScreen, four_clicks_lead_from_home_to_a_run_that_shows_why_150_to
 
     ui.click("back");
     EXPECT_EQ(lab_of(ui).view(), view);
-    EXPECT_EQ(ui.program().screen().seconds_until_change(), std::numeric_limits<double>::infinity());
+    EXPECT_EQ(ui.program().screen().as<app::Animated>()->seconds_until_change(),
+              std::numeric_limits<double>::infinity());
     ui.click("conclusion");
-    EXPECT_TRUE(ui.program().course().is_done(*ui.program().screen().item()));
+    EXPECT_TRUE(ui.program().course().is_done(*ui.course_item()));
     ui.click("next_item");
     EXPECT_EQ(lab_of(ui).experiment().id, "split-votes");
 }
@@ -93,7 +94,7 @@ TEST(ExperimentScreen, a_presentation_remote_leads_from_the_question_to_the_next
     ui.key(ImGuiKey_PageUp);
     EXPECT_FALSE(ui.exists("predict0")) << "the user's changes stay";
     ui.key(ImGuiKey_PageDown);
-    EXPECT_TRUE(ui.program().screen().is_finished());
+    EXPECT_TRUE(ui.is_finished());
     EXPECT_FALSE(ImGui::GetIO().NavVisible) << "no focus ring appears";
     ui.key(ImGuiKey_PageDown);
     EXPECT_NE(lab_of(ui).experiment().id, "failover");

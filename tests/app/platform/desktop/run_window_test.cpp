@@ -304,7 +304,7 @@ TEST(RunWindow, shows_whole_pictures_after_small_changes_and_after_losing_its_pi
 TEST(RunWindow, six_gestures_lose_the_write_of_a_minority) {
     Driver driver(300 * kMs);
     Interface& twin = driver.twin();
-    const app::FrameMemory& memory = twin.program().memory();
+    const app::FrameMemory& memory = twin.memory();
     const raft::NodeId old_leader = sim::current_leader(twin.world()).value();
     const auto node = [&](int offset) {
         return twin.on_stage(render::NodeTarget{static_cast<raft::NodeId>((old_leader + offset) % 5)});

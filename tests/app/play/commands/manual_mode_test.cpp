@@ -104,7 +104,7 @@ TEST(ManualMode, each_action_is_one_undo_step_after_reopening_the_run) {
     for (const raft::NodeId node : {1, 2, 3})
         ui.program().apply(app::ApplyInputs{sim::FireTimer{node}});
     ui.run_frames(60);
-    for (const app::ListedEvent& row : ui.program().data().events->rows)
+    for (const app::ListedEvent& row : ui.data().events->rows)
         EXPECT_TRUE(
             std::ranges::all_of(row.sentences, [](const app::Sentence& sentence) { return sentence.parts.empty(); }));
     app::Session reopened(ui.session().scenario());

@@ -169,7 +169,7 @@ TEST(Clipboard, opens_lessons_and_event_files_and_rejects_other_text) {
     paste("```json\n// from the course page\n{\"raftarium\": 1, \"nodes\": 4,}\n```\n");
     EXPECT_EQ(ui.world().node_count(), 4);
     paste(app_tests::read_text_file(app_tests::assets() / "lessons" / "log-repair.json"));
-    EXPECT_NE(ui.program().lesson(), nullptr);
+    EXPECT_NE(ui.lesson(), nullptr);
 }
 
 TEST(Clipboard, paste_goes_to_the_focused_text_field) {

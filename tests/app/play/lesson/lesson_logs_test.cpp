@@ -96,8 +96,8 @@ void expect_entries(const render::Scene& stage, const sim::World& world, bool ma
 
 void expect_step(Interface& ui, const lesson::Texts& texts, bool may_fold) {
     ui.run_frames(1);
-    const app::LessonFocus focus = app::focus_of(*ui.program().lesson(), ui.world());
-    const render::Scene& stage = ui.program().memory().stage;
+    const app::LessonFocus focus = app::focus_of(*ui.lesson(), ui.world());
+    const render::Scene& stage = ui.memory().stage;
     expect_pointed_items(stage, focus);
     if (!focus.layers.logs) return;
     expect_mentioned_commands(stage, ui.world(), texts.in("en"));
@@ -121,7 +121,7 @@ TEST_P(StepWindow, shows_what_each_text_and_question_names) {
                       .size = size,
                       .lesson = GetParam(),
                       .pointing_device = phone ? app::PointingDevice::Touch : app::PointingDevice::Mouse});
-        const app::LessonPlayer& player = *ui.program().lesson();
+        const app::LessonPlayer& player = *ui.lesson();
         for (std::size_t step = 0; step < player.lesson().steps.size(); ++step) {
             ui.program().apply(app::GoToStep{step});
             const lesson::Step& content = player.content();
@@ -139,7 +139,7 @@ TEST_P(StepWindow, shows_what_each_text_and_question_names) {
 
 TEST_P(StepWindow, keeps_one_layout_if_it_has_a_table) {
     Interface ui({.scenario = {}, .settings = {.reduced_motion = true}, .size = {1280, 720}, .lesson = GetParam()});
-    const app::LessonPlayer& player = *ui.program().lesson();
+    const app::LessonPlayer& player = *ui.lesson();
     std::optional<render::Rect> first_area;
     std::map<std::size_t, render::Point> seats; // of node A, by episode
     for (std::size_t step = 0; step < player.lesson().steps.size(); ++step) {
@@ -148,7 +148,7 @@ TEST_P(StepWindow, keeps_one_layout_if_it_has_a_table) {
         const render::VisibleParts layers = app::focus_of(player, ui.world()).layers;
         EXPECT_EQ(layers.log_table, player.lesson().lesson.log_view);
         if (!layers.log_table) continue;
-        const render::Rect area = ui.program().memory().stage.area;
+        const render::Rect area = ui.memory().stage.area;
         EXPECT_EQ(area, first_area.value_or(area)) << player.content().id;
         first_area = area;
         const render::Point seat = ui.on_stage(render::NodeTarget{0});

@@ -96,8 +96,8 @@ TEST(RunAsLesson, a_teacher_names_bookmarks_and_the_lesson_plays_at_once) {
     ui.click("accept");
     ui.apply(app::SaveTextFile{(ui.folder() / "mine.json").string()});
 
-    ASSERT_NE(ui.program().lesson(), nullptr);
-    EXPECT_EQ(ui.program().lesson()->lesson().steps.size(), 2U) << "the unnamed bookmark is not a step";
+    ASSERT_NE(ui.lesson(), nullptr);
+    EXPECT_EQ(ui.lesson()->lesson().steps.size(), 2U) << "the unnamed bookmark is not a step";
     EXPECT_THAT(ui.program().screen_reader_text(), testing::HasSubstr("All are up."));
     ui.apply(app::GoToStep{1});
     ui.apply(app::ContinueLesson{});

@@ -31,7 +31,7 @@ void make_two_branches(Interface& ui) {
 
 const app::Comparison* comparison_in(Interface& ui) {
     ui.run_frames();
-    return ui.program().data().comparison;
+    return ui.data().comparison;
 }
 
 TEST(Comparison, without_another_branch_explains_how_to_make_one) {
@@ -114,7 +114,7 @@ TEST(Comparison, gives_the_stage_more_height_than_the_timelines) {
         ASSERT_TRUE(lanes) << size.x << ": the timeline stays visible during a comparison";
         const auto other = ui.rect_of("times_beside");
         const float timelines = lanes->height + (other ? other->height : 0);
-        EXPECT_GT(ui.program().memory().stage.area.height, timelines) << size.x;
+        EXPECT_GT(ui.memory().stage.area.height, timelines) << size.x;
     }
 }
 

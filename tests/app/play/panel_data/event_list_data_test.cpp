@@ -229,7 +229,7 @@ file::Scenario write_to_both_sides(const std::string& second_write = R"("to": "B
 // Returns the lines that the Events tab shows, each with its notes.
 std::vector<std::string> visible_lines(Interface& ui) {
     std::vector<std::string> all;
-    for (const app::ListedEvent& line : ui.program().data().events->lines) {
+    for (const app::ListedEvent& line : ui.data().events->lines) {
         all.push_back(line.sentences.front().title);
         for (const std::string& note : line.always_shows_details ? line.details : std::vector<std::string>())
             all.back() += " / " + note;
@@ -256,7 +256,7 @@ TEST(EventList, dates_a_win_and_a_commit_by_when_they_happen) {
         {"at": 400, "do": "request", "client": 1, "to": "A", "op": "SET 4"}]})"))});
     ui.pause_at(800 * kMs);
     std::vector<std::pair<std::string, sim::Time>> lines;
-    for (const app::ListedEvent& line : ui.program().data().events->lines)
+    for (const app::ListedEvent& line : ui.data().events->lines)
         lines.emplace_back(line.sentences.front().title, line.at);
     EXPECT_THAT(lines, testing::Contains(testing::Pair("A wins term 1", 180 * kMs)));
     EXPECT_THAT(lines, testing::Contains(testing::Pair("SET 4 is committed", 520 * kMs)));
@@ -454,7 +454,7 @@ TEST(EventList, click_goes_to_the_row_and_keeps_it_visible) {
     ui.click("event"); // the first visible row
     const sim::Time clicked_time = ui.session().now();
     EXPECT_LT(clicked_time, 2500 * kMs);
-    const app::EventListData& list = *ui.program().data().events;
+    const app::EventListData& list = *ui.data().events;
     const app::ListedEvent& row = list.lines[list.current_line];
     EXPECT_EQ(row.at, clicked_time);
     const raft::NodeId node = row.sentences.front().node;
@@ -481,7 +481,7 @@ TEST(EventList, lists_inputs_applied_during_playback) {
     ui.key(ImGuiKey_K);
     ui.run_frames(5);
     ASSERT_TRUE(ui.session().playing());
-    const std::vector<app::ListedEvent>& rows = ui.program().data().events->rows;
+    const std::vector<app::ListedEvent>& rows = ui.data().events->rows;
     EXPECT_TRUE(has_title(rows, raft::name_of(leader) + std::string(" crashes")));
     EXPECT_TRUE(has_title(rows, raft::name_of(other) + std::string(" crashes")));
 }

@@ -80,7 +80,7 @@ TEST(Rules, expanded_rule_links_to_where_it_was_applied) {
     show_rules(ui);
     ui.apply(app::ToggleRuleExpanded{Rule::CommitOnlyCurrentTerm});
     ui.run_frames(3);
-    const app::RulesData data = *ui.program().data().rules;
+    const app::RulesData data = *ui.data().rules;
     ASSERT_TRUE(data.latest_use);
     EXPECT_TRUE(data.latest_use->decided);
     const sim::Time commit_time = data.latest_use->sentence.at;
@@ -93,7 +93,7 @@ TEST(Rules, expanded_rule_links_to_where_it_was_applied) {
     EXPECT_EQ(ui.session().now(), commit_time);
     ui.pause_at(300 * kMs);
     ui.run_frames(3);
-    EXPECT_FALSE(ui.program().data().rules->latest_use) << "the rule has not been applied yet";
+    EXPECT_FALSE(ui.data().rules->latest_use) << "the rule has not been applied yet";
     ui.click("rule_next");
     ui.run_frames(3);
     EXPECT_EQ(ui.session().now(), commit_time);
@@ -107,7 +107,7 @@ TEST(Rules, are_counted_for_the_selected_node) {
     ui.pause_at(900 * kMs);
     show_rules(ui);
     const raft::NodeId leader = sim::current_leader(ui.world()).value();
-    const auto held_count = [&] { return ui.program().data().rules->use(Rule::VoteOnlyIfUpToDate).held; };
+    const auto held_count = [&] { return ui.data().rules->use(Rule::VoteOnlyIfUpToDate).held; };
     EXPECT_GE(held_count(), 2U);
     ui.apply(app::Select{render::NodeTarget{leader}});
     ui.run_frames(2);
@@ -149,8 +149,8 @@ TEST(Rules, button_opens_the_lesson_about_omitting_the_rule) {
     ui.run_frames(3);
     ui.click("rule_lesson");
     ui.run_frames(2);
-    ASSERT_NE(ui.program().lesson(), nullptr);
-    EXPECT_EQ(ui.program().lesson()->lesson().lesson.title.in("en"), "What must be on disk");
+    ASSERT_NE(ui.lesson(), nullptr);
+    EXPECT_EQ(ui.lesson()->lesson().lesson.title.in("en"), "What must be on disk");
 }
 
 TEST(Rules, have_texts_in_every_language) {
@@ -169,14 +169,13 @@ TEST(Roles, latest_transition_is_explained) {
     ui.pause_at(500 * kMs);
     show_rules(ui);
     const raft::NodeId leader = sim::current_leader(ui.world()).value();
-    ASSERT_TRUE(ui.program().data().roles);
-    EXPECT_EQ(ui.program().data().roles->node, leader);
-    EXPECT_EQ(ui.program().data().roles->explanation.title,
-              raft::name_of(leader) + std::string(" becomes leader of term 1"));
+    ASSERT_TRUE(ui.data().roles);
+    EXPECT_EQ(ui.data().roles->node, leader);
+    EXPECT_EQ(ui.data().roles->explanation.title, raft::name_of(leader) + std::string(" becomes leader of term 1"));
     ui.apply(app::ApplyInputs{sim::Kill{leader}});
     ui.run_frames(2);
-    EXPECT_EQ(ui.program().data().roles->transitions[leader]->to, history::RoleState::Stopped);
-    EXPECT_EQ(ui.program().data().roles->node, leader);
+    EXPECT_EQ(ui.data().roles->transitions[leader]->to, history::RoleState::Stopped);
+    EXPECT_EQ(ui.data().roles->node, leader);
 }
 
 } // namespace

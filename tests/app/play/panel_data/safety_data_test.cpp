@@ -66,10 +66,10 @@ TEST(Violation, does_not_stop_a_lesson) {
         ui.apply(app::GoToStep{step});
         ui.apply(app::SetSpeed{4});
         const auto is_over = [&] {
-            return ui.program().lesson()->step() != step || ui.session().now() >= lesson.steps[step].end;
+            return ui.lesson()->step() != step || ui.session().now() >= lesson.steps[step].end;
         };
         for (int i = 0; i < 400 && !is_over(); ++i) {
-            if (ui.program().lesson()->is_asking()) ui.apply(app::ContinueLesson{});
+            if (ui.lesson()->is_asking()) ui.apply(app::ContinueLesson{});
             ui.run_frames(1);
         }
         EXPECT_TRUE(is_over()) << "step " << step << " is stuck at " << ui.session().now();
@@ -118,8 +118,8 @@ TEST(Safety, client_reply_may_reflect_the_initial_disk_contents) {
     ui.pause_at(500 * kMs);
     ui.apply(app::ShowTab{app::Tab::Safety});
     ui.run_frames(3);
-    ASSERT_NE(ui.program().data().safety, nullptr);
-    const why::ClientsVerdict& clients = ui.program().data().safety->clients;
+    ASSERT_NE(ui.data().safety, nullptr);
+    const why::ClientsVerdict& clients = ui.data().safety->clients;
     EXPECT_EQ(clients.answer_count, 1U);
     EXPECT_FALSE(clients.first_inconsistent);
 }

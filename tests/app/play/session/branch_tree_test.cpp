@@ -188,7 +188,7 @@ TEST(BranchStrip, appears_with_a_second_branch_and_switches_renames_and_deletes)
     ui.run_frames(3);
     EXPECT_EQ(ui.session().run().branch(1).name, name);
     EXPECT_FALSE(ui.exists("future_name"));
-    const auto saved = ui.program().autosave().writer().load_last();
+    const auto saved = ui.autosave().writer().load_last();
     ASSERT_TRUE(saved);
     EXPECT_EQ(saved->branches.at(0).name, name);
 
@@ -207,7 +207,7 @@ TEST(BranchStrip, appears_with_a_second_branch_and_switches_renames_and_deletes)
     ui.click("future_delete");
     ui.run_frames(3);
     EXPECT_EQ(app_tests::window_of("###futures"), nullptr);
-    EXPECT_TRUE(ui.program().autosave().writer().load_last()->branches.empty());
+    EXPECT_TRUE(ui.autosave().writer().load_last()->branches.empty());
     ui.key(ImGuiKey_Z, ImGuiMod_Ctrl);
     ui.run_frames(2);
     EXPECT_TRUE(ui.exists("future_row1"));

@@ -177,7 +177,7 @@ TEST(RunUntil, can_be_started_from_its_dialog) {
     Interface ui({.scenario = story()});
     ui.pause_at(0);
     ui.key(ImGuiKey_U);
-    ASSERT_EQ(ui.overlays().dialog, app::Dialog::RunUntil);
+    ASSERT_EQ(ui.overlays().dialog, app::PlayDialog::RunUntil);
     ui.click("committed");
     ui.click("accept");
     EXPECT_EQ(ui.overlays().dialog, app::Dialog::None);

@@ -83,7 +83,7 @@ TEST(Session, input_in_the_past_replaces_the_branch_which_can_be_restored) {
     session.apply(app::GoTo{300 * kMs});
     const auto notice = session.apply(app::ApplyInputs{sim::Isolate{3}});
     ASSERT_TRUE(notice);
-    EXPECT_EQ(notice->offer, app::Notice::Offer::ReplacedBranch);
+    EXPECT_EQ(std::any_cast<app::OfferedBranch>(notice->subject), app::OfferedBranch::Replaced);
     EXPECT_EQ(session.undo_history().dropped_actions(), 2U);
     EXPECT_EQ(app_tests::inputs_of(session).size(), 1U);
 

@@ -14,7 +14,7 @@ using app_tests::Interface;
 
 std::vector<app::Sentence> sentences(Interface& ui) {
     std::vector<app::Sentence> all;
-    for (const app::ListedEvent& row : ui.program().data().events->rows)
+    for (const app::ListedEvent& row : ui.data().events->rows)
         all.insert(all.end(), row.sentences.begin(), row.sentences.end());
     return all;
 }

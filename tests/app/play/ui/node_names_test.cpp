@@ -52,7 +52,7 @@ class TextsOfRun {
         const render::View view{.theme = &render::light_theme(),
                                 .catalog = &language_.catalog,
                                 .shows_variables = true,
-                                .message_card = ui_.program().data().message_card};
+                                .message_card = ui_.data().message_card};
         for (const render::Scene& scene :
              render::picture(ui_.session().history(), ui_.world(), {.show_timeline = true}, view, {0, 0, 1920, 1080})) {
             for (const render::Shape& shape : scene.shapes) {

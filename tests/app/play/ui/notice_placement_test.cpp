@@ -14,7 +14,7 @@ void expect_notices_off_the_nodes(Interface& ui) {
             app::ShowNotice{{.is_error = true, .key = "error.open", .values = {{"what", std::string(length, 'x')}}}});
         const ImGuiWindow* notice = window_of("###notice");
         ASSERT_NE(notice, nullptr);
-        const app::FrameMemory& memory = ui.program().memory();
+        const app::FrameMemory& memory = ui.memory();
         for (const render::HitArea& area : memory.stage.hits) {
             if (!std::holds_alternative<render::NodeTarget>(area.target)) continue;
             const render::Point at = area.a + memory.stage_corner;

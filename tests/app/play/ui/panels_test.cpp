@@ -44,7 +44,7 @@ app::Settings settings_of(const PanelScreen& screen) {
 
 // Plays to the end of the step.
 void finish_step(Interface& ui) {
-    while (ui.program().lesson()->phase() != Phase::Finished)
+    while (ui.lesson()->phase() != Phase::Finished)
         ui.program().apply(app::ContinueLesson{});
 }
 
@@ -94,7 +94,7 @@ TEST(Panels, fit_their_planned_size_in_a_run) {
 TEST(Panels, fit_their_planned_size_at_every_step_of_a_lesson) {
     for (const PanelScreen& screen : screens()) {
         Interface ui({.scenario = {}, .settings = settings_of(screen), .size = screen.size, .lesson = "walkthrough"});
-        const std::size_t steps = ui.program().lesson()->lesson().steps.size();
+        const std::size_t steps = ui.lesson()->lesson().steps.size();
         for (std::size_t step = 0; step < steps; step += step + 8 < steps ? 7 : 1) {
             ui.program().apply(app::GoToStep{step});
             ui.run_frames(2);
@@ -118,15 +118,15 @@ TEST(Panels, lesson_text_is_fully_visible_at_normal_text_size) {
     for (const PanelScreen& screen : screens()) {
         if (screen.text_percent != 100) continue;
         Interface ui({.scenario = {}, .settings = settings_of(screen), .size = screen.size, .lesson = "walkthrough"});
-        const std::size_t steps = ui.program().lesson()->lesson().steps.size();
+        const std::size_t steps = ui.lesson()->lesson().steps.size();
         for (std::size_t step = 0; step < steps; ++step) {
             const std::string where = describe(screen) + ", step " + std::to_string(step + 1);
             if (step == 0) ui.program().apply(app::GoToStep{0});
             if (step > 0) ui.program().apply(app::ContinueLesson{});
-            if (ui.program().lesson()->phase() == Phase::Asking) {
+            if (ui.lesson()->phase() == Phase::Asking) {
                 ui.run_frames(2);
                 expect_fits("###lesson_text", where + ", asked");
-                const bool first_is_right = ui.program().lesson()->compiled_step().question->correct == 0;
+                const bool first_is_right = ui.lesson()->compiled_step().question->correct == 0;
                 ui.program().apply(app::ChooseAnswer{first_is_right ? 1U : 0U});
             }
             finish_step(ui);

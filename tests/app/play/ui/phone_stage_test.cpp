@@ -11,7 +11,7 @@ namespace {
 using app_tests::Interface;
 
 float radius_of(Interface& ui, raft::NodeId node) {
-    const auto& hits = ui.program().memory().stage.hits;
+    const auto& hits = ui.memory().stage.hits;
     const auto area = std::ranges::find(hits, render::Target(render::NodeTarget{node}), &render::HitArea::target);
     return area == hits.end() ? 0 : area->radius;
 }

@@ -31,7 +31,7 @@ TEST(ScenePainter, follows_the_scene_its_position_and_the_font_atlas) {
     render::ScenePainter painter;
     for (int frame = 0; frame < 16; ++frame) {
         ui.pause_at(frame / 2 * 40 * sim::kMillisecond);
-        const render::Scene& scene = ui.program().memory().stage;
+        const render::Scene& scene = ui.memory().stage;
         const render::Point offset{frame < 6 ? 0.0F : 9.0F, 0};
         ui.in_frame([&] {
             if (frame == 11) ImGui::GetIO().Fonts->CompactCache();

@@ -13,17 +13,17 @@ using testing::HasSubstr;
 
 void go_to_step(Interface& ui, std::size_t step) {
     ui.apply(app::GoToStep{step});
-    if (ui.program().lesson()->phase() == app::LessonPlayer::Phase::Playing) ui.apply(app::ContinueLesson{});
+    if (ui.lesson()->phase() == app::LessonPlayer::Phase::Playing) ui.apply(app::ContinueLesson{});
 }
 
 std::size_t last_flawed_step(Interface& ui) {
-    return ui.program().lesson()->lesson().first_step(1) - 1;
+    return ui.lesson()->lesson().first_step(1) - 1;
 }
 
 void wait_for_search(Interface& ui) {
-    for (int frame = 0; frame < 200 && ui.program().lesson() == nullptr; ++frame)
+    for (int frame = 0; frame < 200 && ui.lesson() == nullptr; ++frame)
         ui.run_frames(1);
-    ASSERT_NE(ui.program().lesson(), nullptr);
+    ASSERT_NE(ui.lesson(), nullptr);
 }
 
 TEST(BreakDialog, two_clicks_lead_from_the_stage_to_a_counterexample_and_back_returns_to_the_run) {
@@ -33,7 +33,7 @@ TEST(BreakDialog, two_clicks_lead_from_the_stage_to_a_counterexample_and_back_re
     const sim::World before = ui.world();
     ui.click("break_it");
     ui.click("classic.vote_once_per_term");
-    ASSERT_NE(ui.program().lesson(), nullptr);
+    ASSERT_NE(ui.lesson(), nullptr);
     EXPECT_EQ(ui.world().node_count(), 3);
     EXPECT_EQ(ui.program().link().counterexample, "vote_once_per_term");
 
@@ -43,7 +43,7 @@ TEST(BreakDialog, two_clicks_lead_from_the_stage_to_a_counterexample_and_back_re
     EXPECT_EQ(ui.world().node_count(), 4);
 
     ui.choose({"back", "back"});
-    EXPECT_EQ(ui.program().lesson(), nullptr);
+    EXPECT_EQ(ui.lesson(), nullptr);
     EXPECT_TRUE(ui.world() == before);
     EXPECT_TRUE(ui.session().undo_history().can_undo());
     EXPECT_FALSE(ui.exists("back"));
@@ -54,7 +54,7 @@ TEST(BreakDialog, a_finger_finds_it_on_the_stage_of_a_phone) {
     ui.click("break_it");
     EXPECT_GT(ui.rect_of("classic.vote_once_per_term")->width, 200);
     ui.click("classic.vote_once_per_term");
-    EXPECT_NE(ui.program().lesson(), nullptr);
+    EXPECT_NE(ui.lesson(), nullptr);
 }
 
 TEST(BreakDialog, the_correct_cluster_plays_beside_the_flawed_one_and_stops_at_the_rule) {
@@ -62,14 +62,14 @@ TEST(BreakDialog, the_correct_cluster_plays_beside_the_flawed_one_and_stops_at_t
     ui.apply(app::ShowWhatBreaks{{raft::Rule::VoteOncePerTerm}});
     go_to_step(ui, last_flawed_step(ui));
     EXPECT_THAT(ui.program().screen_reader_text(), HasSubstr("Election Safety is violated"));
-    EXPECT_EQ(ui.program().data().comparison, nullptr);
+    EXPECT_EQ(ui.data().comparison, nullptr);
 
     go_to_step(ui, last_flawed_step(ui) + 2);
     EXPECT_THAT(ui.program().screen_reader_text(), HasSubstr("refuses to vote"));
-    ASSERT_NE(ui.program().data().comparison, nullptr);
+    ASSERT_NE(ui.data().comparison, nullptr);
     EXPECT_TRUE(ui.world().config.options.is_correct_raft());
-    EXPECT_FALSE(ui.program().data().comparison->world.config.options.is_correct_raft());
-    EXPECT_EQ(ui.program().data().comparison->world.now, ui.world().now);
+    EXPECT_FALSE(ui.data().comparison->world.config.options.is_correct_raft());
+    EXPECT_EQ(ui.data().comparison->world.now, ui.world().now);
 }
 
 TEST(BreakDialog, every_stored_run_plays_to_its_end_with_texts_in_every_language) {
@@ -78,9 +78,9 @@ TEST(BreakDialog, every_stored_run_plays_to_its_end_with_texts_in_every_language
         if (explore::damage_of(flaw) == explore::Damage::Cost) continue;
         SCOPED_TRACE(explore::id_of(flaw));
         ui.apply(app::OpenLink{"#breaks=" + std::string(explore::id_of(flaw)) + "&beat=99"});
-        ASSERT_NE(ui.program().lesson(), nullptr);
-        EXPECT_TRUE(ui.program().lesson()->is_last_step());
-        lesson::for_each_text(ui.program().lesson()->lesson().lesson, [](const auto& location, const auto& texts) {
+        ASSERT_NE(ui.lesson(), nullptr);
+        EXPECT_TRUE(ui.lesson()->is_last_step());
+        lesson::for_each_text(ui.lesson()->lesson().lesson, [](const auto& location, const auto& texts) {
             EXPECT_EQ(texts.all().size(), languages().all().size());
             for (const auto& [language, text] : texts.all())
                 EXPECT_TRUE(!text.empty() && text.find_first_of("{_") == std::string::npos) << location.path << text;
@@ -120,7 +120,7 @@ TEST(BreakDialog, cancel_ends_a_search_and_keeps_the_run) {
     ui.click("cancel_search");
     EXPECT_FALSE(ui.program().is_working());
     EXPECT_TRUE(ui.exists("classic.vote_once_per_term"));
-    EXPECT_EQ(ui.program().lesson(), nullptr);
+    EXPECT_EQ(ui.lesson(), nullptr);
 }
 
 TEST(BreakDialog, the_users_run_can_be_replayed_with_a_mistake) {

@@ -133,7 +133,7 @@ TEST(NewCluster, invalid_values_cannot_be_accepted) {
     fill_in(ui, "heartbeat", "soon");
     EXPECT_FALSE(ui.enabled("accept"));
     ui.key(ImGuiKey_Enter);
-    EXPECT_EQ(ui.overlays().dialog, app::Dialog::NewCluster);
+    EXPECT_EQ(ui.overlays().dialog, app::PlayDialog::NewCluster);
     fill_in(ui, "heartbeat", "60");
     EXPECT_TRUE(ui.enabled("accept"));
 }

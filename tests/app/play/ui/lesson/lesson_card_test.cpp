@@ -41,7 +41,7 @@ TEST(LessonWindow, invalid_lesson_opens_and_reports_its_error) {
     Interface ui({.scenario = app_tests::quiet_scenario(3), .settings = {}});
     ui.program().apply(app::OpenLesson{path.string(), {}});
     ui.run_frames();
-    ASSERT_NE(ui.program().lesson(), nullptr);
+    ASSERT_NE(ui.lesson(), nullptr);
     EXPECT_EQ(lesson_of(ui).content().id, "b");
     ASSERT_TRUE(ui.program().overlays().notice);
     EXPECT_TRUE(app::text_of(*ui.overlays().notice, ui.program().catalog()).starts_with("This lesson has an error: "));
@@ -115,7 +115,7 @@ TEST(LessonWindow, pointing_at_a_node_in_the_text_lights_it_and_why_opens_an_ans
     Interface ui({.scenario = {}, .lesson = "old-term-commit"});
     ui.apply(app::GoToStep{18}); // "E overwrites …"
     ui.apply(app::ContinueLesson{});
-    const app::FrameMemory& memory = ui.program().memory();
+    const app::FrameMemory& memory = ui.memory();
     EXPECT_TRUE(memory.stage.halos.empty());
     const ImVec2 corner = app_tests::window_of("###lesson_text")->Pos;
     // Points at the first word, "E". That highlights the node and its log.
@@ -140,11 +140,11 @@ TEST(LessonWindow, camera_zooms_in_for_its_step_and_out_again) {
     ui.run_frames(60);
     EXPECT_EQ(ui.run().camera().progress, 1);
     EXPECT_GT(ui.program().seconds_until_change(), 0);
-    const float zoomed_radius = ui.program().memory().stage.hits.front().radius;
+    const float zoomed_radius = ui.memory().stage.hits.front().radius;
     ui.key(ImGuiKey_Backspace);
     ui.run_frames(60);
     EXPECT_EQ(ui.run().camera().to, raft::NodeSet{});
-    EXPECT_LT(ui.program().memory().stage.hits.front().radius, zoomed_radius);
+    EXPECT_LT(ui.memory().stage.hits.front().radius, zoomed_radius);
 }
 
 TEST(LessonWindow, sleeps_until_the_reading_time_has_passed) {
@@ -152,14 +152,14 @@ TEST(LessonWindow, sleeps_until_the_reading_time_has_passed) {
     ui.program().apply(app::SetReadingSpeed{200});
     go_to(ui, "own-vote");
     ui.run_frames(60); // the camera zooms in
-    const std::size_t first = ui.program().lesson()->step();
+    const std::size_t first = ui.lesson()->step();
     const double wait = ui.program().seconds_until_change();
     ASSERT_GT(wait, 1);
     ASSERT_LT(wait, 60);
     EXPECT_FALSE(ui.program().idle(wait / 2));
-    EXPECT_EQ(ui.program().lesson()->step(), first);
+    EXPECT_EQ(ui.lesson()->step(), first);
     EXPECT_TRUE(ui.program().idle(wait));
-    EXPECT_EQ(ui.program().lesson()->step(), first + 1);
+    EXPECT_EQ(ui.lesson()->step(), first + 1);
 }
 
 TEST(CameraMotion, reverses_from_its_current_position) {
@@ -249,7 +249,7 @@ TEST(LessonWindow, next_lesson_starts_at_its_first_step) {
     ASSERT_GT(lesson_of(ui).step(), 0U);
     ui.apply(app::OpenLink{"#challenge=elect-a-leader"});
     ui.choose({"title_menu", "skip_item"});
-    EXPECT_EQ(ui.program().screen().item()->id, "terms-are-a-clock");
+    EXPECT_EQ(ui.course_item()->id, "terms-are-a-clock");
     EXPECT_EQ(lesson_of(ui).step(), 0U);
 }
 
@@ -292,7 +292,7 @@ TEST(LessonWindow, resumes_with_a_notice_and_restarts_once_finished) {
     {
         Interface ui(setup);
         ASSERT_TRUE(ui.overlays().notice);
-        EXPECT_EQ(ui.overlays().notice->key, app::kLessonResumedKey);
+        EXPECT_EQ(ui.overlays().notice->key, "lesson.goes_on");
         ui.key(ImGuiKey_End);
         EXPECT_FALSE(ui.overlays().notice) << "the notice was about another step";
         ASSERT_TRUE(lesson_of(ui).is_last_step());
@@ -321,7 +321,7 @@ TEST(LessonWindow, cluster_can_be_explored_after_the_last_step) {
     const std::uint64_t digest = digest_at_end_of(ui, last);
     const sim::Time at = ui.session().now();
     ui.click("lesson_explore");
-    EXPECT_EQ(ui.program().lesson(), nullptr);
+    EXPECT_EQ(ui.lesson(), nullptr);
     EXPECT_EQ(sim::digest(history::replay(ui.session().run(), {ui.session().position().branch, at}).world()), digest);
     EXPECT_TRUE(ui.exists("send"));
     EXPECT_TRUE(ui.exists("times"));
@@ -381,7 +381,7 @@ TEST_P(EveryLessonInTheWindow, card_never_covers_highlighted_items) {
                 ui.program().apply(app::GoToStep{step});
                 if (lesson_of(ui).phase() == Phase::Playing) ui.program().apply(app::ContinueLesson{});
                 ui.run_frames(1);
-                const app::FrameMemory& memory = ui.program().memory();
+                const app::FrameMemory& memory = ui.memory();
                 ASSERT_GT(ui.run().layout().lesson_card.value().rect.height, 0);
                 ASSERT_LE(ui.run().layout().lesson_card.value().rect.height, size.y * 0.4F)
                     << lesson_of(ui).content().id;

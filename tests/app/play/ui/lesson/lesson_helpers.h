@@ -12,7 +12,7 @@ inline Setup walkthrough() {
 }
 
 inline const app::LessonPlayer& lesson_of(Interface& ui) {
-    return *ui.program().lesson();
+    return *ui.lesson();
 }
 
 inline void go_to(Interface& ui, std::string_view step) {

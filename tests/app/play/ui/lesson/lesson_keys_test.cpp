@@ -127,9 +127,9 @@ TEST(LessonKeys, remote_goes_forward_and_back) {
     EXPECT_EQ(lesson_of(ui).step() + 2, lesson_of(ui).lesson().steps.size());
     while (!lesson_of(ui).at_end())
         ui.key(ImGuiKey_PageDown);
-    const app::CourseItem* next = ui.program().course().after(ui.program().screen().item());
+    const app::CourseItem* next = ui.program().course().after(ui.course_item());
     ui.key(ImGuiKey_PageDown);
-    EXPECT_EQ(ui.program().screen().item(), next) << "continuing at the end opens the next item";
+    EXPECT_EQ(ui.course_item(), next) << "continuing at the end opens the next item";
 }
 
 TEST(LessonKeys, in_the_explored_cluster_the_remote_steps_and_backspace_reopens_the_lesson) {
@@ -139,10 +139,10 @@ TEST(LessonKeys, in_the_explored_cluster_the_remote_steps_and_backspace_reopens_
     EXPECT_EQ(ui.overlays().notice->key, "lesson.left");
     const sim::Time before = ui.session().now();
     ui.key(ImGuiKey_PageDown);
-    ASSERT_EQ(ui.program().lesson(), nullptr);
+    ASSERT_EQ(ui.lesson(), nullptr);
     EXPECT_GT(ui.session().now(), before);
     ui.key(ImGuiKey_Backspace);
-    ASSERT_NE(ui.program().lesson(), nullptr);
+    ASSERT_NE(ui.lesson(), nullptr);
     EXPECT_TRUE(lesson_of(ui).is_last_step());
 }
 
@@ -203,7 +203,7 @@ TEST(LessonKeys, why_works_throughout_every_lesson) {
             ASSERT_FALSE(outcome.why_not);
             ui.program().apply(outcome.actions.at(0));
             ui.run_frames(2);
-            ASSERT_NE(ui.program().data().why, nullptr);
+            ASSERT_NE(ui.data().why, nullptr);
             EXPECT_NE(app_tests::window_of("###panel"), nullptr);
             EXPECT_FALSE(lesson_of(ui).taken_over());
         }

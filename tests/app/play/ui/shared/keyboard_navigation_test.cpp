@@ -30,11 +30,11 @@ TEST(KeyboardFocus, reaches_and_presses_controls) {
 
 TEST(KeyboardFocus, shows_a_bar_while_it_is_on) {
     Interface ui;
-    const float stage = ui.program().memory().stage_corner.y;
+    const float stage = ui.memory().stage_corner.y;
     ui.key(ImGuiKey_F6);
-    EXPECT_GT(ui.program().memory().stage_corner.y, stage) << "the bar is above the stage";
+    EXPECT_GT(ui.memory().stage_corner.y, stage) << "the bar is above the stage";
     ui.key(ImGuiKey_Escape);
-    EXPECT_EQ(ui.program().memory().stage_corner.y, stage);
+    EXPECT_EQ(ui.memory().stage_corner.y, stage);
 }
 
 // Returns the id of every item that Tab stops at, until it returns to the first.
@@ -60,7 +60,7 @@ TEST(KeyboardFocus, f6_cycles_through_the_regions) {
     std::vector<ImGuiID> focused_ids;
     for (int i = 0; i < 5; ++i) {
         ui.key(ImGuiKey_F6);
-        regions.push_back(ui.program().memory().focused_region);
+        regions.push_back(ui.memory().focused_region);
         focused_ids.push_back(focused());
     }
     using enum app::Region;
@@ -69,12 +69,12 @@ TEST(KeyboardFocus, f6_cycles_through_the_regions) {
     std::ranges::sort(focused_ids);
     EXPECT_EQ(std::ranges::adjacent_find(focused_ids), focused_ids.end()) << "each region focuses a different control";
     ui.key(ImGuiKey_F6);
-    EXPECT_EQ(ui.program().memory().focused_region, Stage);
+    EXPECT_EQ(ui.memory().focused_region, Stage);
     EXPECT_EQ(ui.view_state().hovered, render::Target(render::NodeTarget{0})) << "back at the first node";
 }
 
 bool shows_message(Interface& ui) {
-    return std::ranges::any_of(ui.program().memory().stage.hits, [](const render::HitArea& area) {
+    return std::ranges::any_of(ui.memory().stage.hits, [](const render::HitArea& area) {
         return std::holds_alternative<render::MessageTarget>(area.target);
     });
 }
@@ -87,7 +87,7 @@ TEST(KeyboardFocus, reaches_everything_on_the_stage) {
     while (ui.world().servers[0].node.log.last_index() < 1 || !shows_message(ui))
         ui.key(ImGuiKey_RightArrow);
     std::vector<render::Target> all_targets;
-    for (const render::HitArea& area : ui.program().memory().stage.hits) {
+    for (const render::HitArea& area : ui.memory().stage.hits) {
         if (std::ranges::find(all_targets, area.target) == all_targets.end()) all_targets.push_back(area.target);
     }
     std::vector<render::Target> reached;
@@ -154,8 +154,8 @@ TEST(KeyboardFocus, moving_to_another_region_closes_an_open_menu) {
     ASSERT_TRUE(ui.exists("menu.kill"));
     ui.key(ImGuiKey_F6);
     EXPECT_FALSE(ui.exists("menu.kill"));
-    EXPECT_EQ(ui.program().memory().focused_region, app::Region::SidePanel);
-    while (ui.program().memory().focused_region != app::Region::TopBar)
+    EXPECT_EQ(ui.memory().focused_region, app::Region::SidePanel);
+    while (ui.memory().focused_region != app::Region::TopBar)
         ui.key(ImGuiKey_F6);
     ui.key(ImGuiKey_Enter);
     ui.key(ImGuiKey_Enter);
@@ -171,7 +171,7 @@ TEST(KeyboardFocus, tab_stops_only_once_in_the_event_list) {
     const auto stops = tab_stops(ui);
     EXPECT_GT(stops.size(), 20U);
     EXPECT_LT(stops.size(), 70U) << "the 200 listed events are not all tab stops";
-    while (ui.program().memory().focused_region != app::Region::SidePanel)
+    while (ui.memory().focused_region != app::Region::SidePanel)
         ui.key(ImGuiKey_F6);
     // Up from the tabs wraps to the newest row at the bottom, and continues to older rows.
     for (int i = 0; i < 4; ++i)
@@ -184,7 +184,7 @@ TEST(KeyboardFocus, tab_stops_only_once_in_the_event_list) {
 TEST(KeyboardFocus, goes_to_the_events_of_the_timeline) {
     Interface ui;
     ui.pause_at(900 * kMs);
-    while (ui.program().memory().focused_region != app::Region::Timeline)
+    while (ui.memory().focused_region != app::Region::Timeline)
         ui.key(ImGuiKey_F6);
     ui.key(ImGuiKey_Enter);
     const sim::Time first = ui.session().now();

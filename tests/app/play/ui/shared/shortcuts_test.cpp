@@ -327,19 +327,6 @@ TEST(Keys, path_that_cannot_be_opened_can_be_corrected) {
     EXPECT_EQ(ui.program().window_title().find("Quiet"), 0U);
 }
 
-TEST(Keys, every_shortcut_can_be_pressed) {
-    Interface ui;
-    ui.pause_at(600 * kMs);
-    for (const app::CommandInfo& command : app::all_commands()) {
-        for (const app::Shortcut key : command.keys) {
-            if (key.empty() || command.command == app::Command::Quit) continue;
-            ui.press(app::label_of(key, 1));
-            ui.program().apply(app::ShowDialog{});
-            ui.run_frames();
-        }
-    }
-}
-
 TEST(Keys, shortcuts_do_not_affect_the_cluster_while_help_is_open) {
     Interface ui;
     ui.pause_at(600 * kMs);

@@ -19,15 +19,15 @@ Interface partitioned() {
 }
 
 const app::WhyData& why_data_of(Interface& ui) {
-    return *ui.program().data().why;
+    return *ui.data().why;
 }
 
 // Draws frames until all what-if experiments have finished.
 void settle(Interface& ui) {
     ui.run_frames(2);
-    for (int i = 0; i < 500 && ui.program().data().trials_running; ++i)
+    for (int i = 0; i < 500 && ui.data().trials_running; ++i)
         ui.run_frames(1);
-    ASSERT_FALSE(ui.program().data().trials_running);
+    ASSERT_FALSE(ui.data().trials_running);
 }
 
 TEST(Why, w_asks_about_the_selected_item) {
@@ -42,7 +42,7 @@ TEST(Why, w_asks_about_the_selected_item) {
     EXPECT_EQ(why_data_of(ui).answer->tally.value().counted.size(), 2);
     EXPECT_EQ(why_data_of(ui).answer->tally.value().members.size(), 5);
     // Each reason has its number on the stage.
-    const auto& shapes = ui.program().memory().stage.shapes;
+    const auto& shapes = ui.memory().stage.shapes;
     for (std::size_t i = 1; i <= why_data_of(ui).answer->reasons.size(); ++i) {
         const bool found = std::ranges::any_of(shapes, [&](const render::Shape& shape) {
             const auto* text = std::get_if<render::Text>(&shape);
@@ -57,7 +57,7 @@ TEST(Why, what_if_result_can_be_shown_as_a_branch) {
     ui.pause_at(1450 * kMs);
     ui.apply(app::AskWhyNot{why::Committed{1, 3}});
     settle(ui);
-    const auto& trials = *ui.program().data().trials;
+    const auto& trials = *ui.data().trials;
     const auto effective = std::ranges::find_if(trials, [](const app::TrialResult& trial) {
         return trial.finding.kind == why::Finding::Kind::Without && trial.finding.reached;
     });

@@ -23,7 +23,7 @@ sim::MessageId pause_with_message_in_flight(Interface& ui, sim::Time from = 600 
 }
 
 void open_menu_at_rest(Interface& ui, const render::Target& target) {
-    while (ui.run().memory().gesture.has_pending_click() || (ui.session().is_moving() && !ui.session().playing()))
+    while (ui.memory().gesture.has_pending_click() || (ui.session().is_moving() && !ui.session().playing()))
         ui.run_frames(1);
     ui.click_at(ui.on_stage(target), ImGuiMouseButton_Right);
 }
@@ -130,7 +130,7 @@ TEST(StageMenu, focuses_request_box_zooms_out_and_opens_new_cluster_dialog) {
     choose("look_at_all");
     EXPECT_FALSE(ui.view_state().zoomed_node);
     choose("stage_new_cluster");
-    EXPECT_EQ(ui.overlays().dialog, app::Dialog::NewCluster);
+    EXPECT_EQ(ui.overlays().dialog, app::PlayDialog::NewCluster);
 }
 
 TEST(TimeMenu, on_the_timeline_seeks_to_the_clicked_time) {

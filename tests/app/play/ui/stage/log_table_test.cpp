@@ -13,13 +13,13 @@ namespace {
 using app_tests::Interface;
 
 bool shows(Interface& ui, const render::Target& target) {
-    return std::ranges::count(ui.program().memory().stage.hits, target, &render::HitArea::target) > 0;
+    return std::ranges::count(ui.memory().stage.hits, target, &render::HitArea::target) > 0;
 }
 
 bool shows_table(Interface& ui) {
     ui.run_frames(2);
     EXPECT_TRUE(shows(ui, render::LinkTarget{0, 1})) << "the ring is always there";
-    return ui.program().memory().stage.logs.area.width > 0;
+    return ui.memory().stage.logs.area.width > 0;
 }
 
 std::vector<render::Point> seats(Interface& ui) {
@@ -40,10 +40,10 @@ file::Scenario scenario_with_entries(int count) {
 TEST(LogTableInWindow, is_at_the_top_right_from_the_start) {
     Interface ui({.scenario = app_tests::quiet_scenario(), .size = {1280, 720}});
     ASSERT_TRUE(shows_table(ui));
-    const render::Rect table = ui.program().memory().stage.logs.area;
+    const render::Rect table = ui.memory().stage.logs.area;
     const ImGuiWindow& events = *app_tests::window_of("###panel");
     EXPECT_GE(table.x, events.Pos.x);
-    EXPECT_LE(ui.program().memory().stage_corner.y + table.bottom(), events.Pos.y);
+    EXPECT_LE(ui.memory().stage_corner.y + table.bottom(), events.Pos.y);
 }
 
 TEST(LogTableInWindow, key_and_button_move_the_logs_beside_the_nodes_and_back) {
@@ -92,7 +92,7 @@ TEST(LogTableInWindow, shows_thirty_entries_of_nine_nodes) {
     Interface ui({.scenario = scenario, .settings = {.timeline = false}, .size = {1280, 720}});
     ui.pause_at(4'000'000);
     ASSERT_TRUE(shows_table(ui));
-    const render::Scene& stage = ui.program().memory().stage;
+    const render::Scene& stage = ui.memory().stage;
     EXPECT_EQ(stage.logs.first, 1U);
     EXPECT_EQ(stage.logs.last, 30U);
     picture_tests::expect_readable(stage, render::light_theme());
@@ -120,7 +120,7 @@ TEST(LogTableInWindow, caption_of_a_violation_moves_neither_nodes_nor_rows) {
             Interface ui({.scenario = app_tests::quiet_scenario(), .settings = {.timeline = timeline}, .size = size});
             ui.apply(app::OpenFile{(app_tests::assets() / "scenarios" / "stale-read.json").string()});
             const auto has_caption = [&] {
-                return std::ranges::any_of(ui.program().memory().stage.shapes, [](const render::Shape& shape) {
+                return std::ranges::any_of(ui.memory().stage.shapes, [](const render::Shape& shape) {
                     const auto* text = std::get_if<render::Text>(&shape);
                     return text != nullptr && text->text.ends_with("Stale read");
                 });
@@ -156,8 +156,8 @@ TEST(LogTableInWindow, button_in_the_corner_does_not_cover_the_caption_of_a_part
         ui.apply(app::ApplyInputs{sim::Heal{}});
         ui.apply(app::ApplyInputs{sim::Isolate{node}});
         render::Rect button = ui.rect_of("break_it").value();
-        button.y -= ui.program().memory().stage_corner.y;
-        for (const render::Shape& shape : ui.program().memory().stage.shapes) {
+        button.y -= ui.memory().stage_corner.y;
+        for (const render::Shape& shape : ui.memory().stage.shapes) {
             const auto* text = std::get_if<render::Text>(&shape);
             if (text == nullptr || text->text != "Partition") continue;
             ++captions;

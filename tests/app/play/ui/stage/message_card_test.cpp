@@ -19,8 +19,8 @@ using testing::ElementsAre;
 using testing::HasSubstr;
 
 const render::MessageCard& open_card(Interface& ui) {
-    if (ui.program().data().message_card == nullptr) throw std::logic_error("no card is open");
-    return *ui.program().data().message_card;
+    if (ui.data().message_card == nullptr) throw std::logic_error("no card is open");
+    return *ui.data().message_card;
 }
 
 std::vector<Verdict> verdicts_in(Interface& ui) {
@@ -153,7 +153,7 @@ TEST(MessageCard, closes_if_the_past_changes_so_that_its_message_is_never_sent) 
     ui.pause_at(15 * kMs);
     EXPECT_THAT(open_card(ui).outcome, HasSubstr("not sent"));
     ui.apply(app::ApplyInputs{sim::Kill{0}});
-    EXPECT_EQ(ui.program().data().message_card, nullptr);
+    EXPECT_EQ(ui.data().message_card, nullptr);
 }
 
 TEST(MessageCard, makes_way_for_a_panel_that_it_hides) {
@@ -170,9 +170,9 @@ TEST(MessageCard, hides_a_comparison_until_it_is_closed) {
     ui.apply(app::ApplyInputs{sim::Kill{2}});
     ui.apply(app::Compare{0});
     ui.press("G");
-    EXPECT_EQ(ui.program().data().comparison, nullptr);
+    EXPECT_EQ(ui.data().comparison, nullptr);
     ui.press("Esc");
-    EXPECT_NE(ui.program().data().comparison, nullptr);
+    EXPECT_NE(ui.data().comparison, nullptr);
 }
 
 TEST(MessageCard, of_a_trace_has_only_the_reported_fields_and_no_verdict) {
@@ -190,10 +190,10 @@ TEST(MessageCard, of_a_trace_has_only_the_reported_fields_and_no_verdict) {
 
 // Returns the number of nodes on the ring.
 int expect_card_covers_nothing(Interface& ui) {
-    const render::Scene& scene = ui.program().memory().stage;
+    const render::Scene& scene = ui.memory().stage;
     const render::Rect card = scene.card.area;
     EXPECT_GT(card.height, 0);
-    EXPECT_LE(ui.program().memory().stage_corner.y + card.bottom(), ImGui::GetIO().DisplaySize.y);
+    EXPECT_LE(ui.memory().stage_corner.y + card.bottom(), ImGui::GetIO().DisplaySize.y);
     raft::NodeSet nodes;
     raft::NodeSet logs;
     for (const render::HitArea& hit : scene.hits) {
@@ -242,13 +242,13 @@ TEST(MessageCard, keeps_the_logs_and_its_buttons_on_a_phone) {
         ui.click("follow_message");
         expect_card_covers_nothing(ui);
         ui.click("close_message");
-        EXPECT_EQ(ui.program().data().message_card, nullptr);
+        EXPECT_EQ(ui.data().message_card, nullptr);
     }
 }
 
 // Returns the texts of the table that stand on a plate.
 std::vector<std::string> changed_variables(Interface& ui) {
-    const render::Scene& scene = ui.program().memory().stage;
+    const render::Scene& scene = ui.memory().stage;
     std::vector<std::string> changed;
     for (const render::Shape& shape : scene.shapes) {
         const auto* text = std::get_if<render::Text>(&shape);

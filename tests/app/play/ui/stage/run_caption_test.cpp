@@ -18,7 +18,7 @@ file::Scenario scenario_named(const std::string& name) {
 }
 
 const app::Caption& caption_in(Interface& ui) {
-    return *ui.program().data().caption;
+    return *ui.data().caption;
 }
 
 struct TimedCaption {
@@ -141,8 +141,8 @@ TEST(RunCaption, stays_during_a_pause_and_offers_the_full_reason) {
     ui.click("caption_why");
     EXPECT_FALSE(ui.session().playing());
     EXPECT_EQ(caption_in(ui), votes);
-    ASSERT_NE(ui.program().data().why, nullptr);
-    EXPECT_THAT(ui.program().data().why->event.value().sentence.detail, HasSubstr("not outdated"));
+    ASSERT_NE(ui.data().why, nullptr);
+    EXPECT_THAT(ui.data().why->event.value().sentence.detail, HasSubstr("not outdated"));
 }
 
 TEST(RunCaption, says_that_a_leader_steps_down_when_it_votes) {

@@ -36,7 +36,7 @@ struct SlashLine {
     render::Point to;
 };
 SlashLine slash_across(Interface& ui, raft::NodeId a, raft::NodeId b) {
-    const app::FrameMemory& memory = ui.program().memory();
+    const app::FrameMemory& memory = ui.memory();
     for (const render::HitArea& area : memory.stage.hits) {
         if (area.target != render::Target(render::LinkTarget{a, b})) continue;
         const render::Point along = (area.b - area.a) * 0.12F;
@@ -48,7 +48,7 @@ SlashLine slash_across(Interface& ui, raft::NodeId a, raft::NodeId b) {
 }
 
 render::Point on_link(Interface& ui, raft::NodeId a, raft::NodeId b, float fraction) {
-    const app::FrameMemory& memory = ui.program().memory();
+    const app::FrameMemory& memory = ui.memory();
     for (const render::HitArea& area : memory.stage.hits) {
         if (area.target == render::Target(render::LinkTarget{a, b}))
             return area.a + (area.b - area.a) * fraction + memory.stage_corner;
@@ -105,8 +105,7 @@ TEST(Slash, through_the_whole_stage_splits_the_cluster_with_one_undo) {
     ui.run_frames();
     EXPECT_TRUE(app::is_isolated(ui.world(), 0));
     EXPECT_EQ(count_links(ui, LinkState::Cut), 4);
-    EXPECT_EQ(ui.program().data().events->rows.back().sentences.back().title,
-              "The cluster is partitioned: A | B C D E");
+    EXPECT_EQ(ui.data().events->rows.back().sentences.back().title, "The cluster is partitioned: A | B C D E");
     ui.key(ImGuiKey_Z, ImGuiMod_Ctrl);
     EXPECT_EQ(count_links(ui, LinkState::Intact), 10);
 }
@@ -122,12 +121,12 @@ TEST(Slash, escape_cancels_it_and_keeps_the_selection) {
         ImGui::GetIO().AddMouseButtonEvent(ImGuiMouseButton_Left, true);
         ui.run_frames();
         ui.move_to(line.to);
-        EXPECT_TRUE(ui.run().memory().is_dragging());
+        EXPECT_TRUE(ui.memory().is_dragging());
         EXPECT_EQ(count_links(ui, LinkState::Cut), 0) << "only shown until the button is released";
     }
     ui.run_frames();
     ui.key(ImGuiKey_Escape);
-    EXPECT_FALSE(ui.run().memory().is_dragging());
+    EXPECT_FALSE(ui.memory().is_dragging());
     ImGui::GetIO().AddMouseButtonEvent(ImGuiMouseButton_Left, false);
     ui.run_frames();
     EXPECT_EQ(count_links(ui, LinkState::Cut), 0);
@@ -295,7 +294,7 @@ TEST(PartitionLine, may_begin_on_a_link_and_heals_with_its_button) {
     EXPECT_EQ(app_tests::inputs_of(ui.session()).back().input, sim::Input(sim::Partition{{0, 1, 1, 1, 1}}));
     ui.run_frames(40);
     EXPECT_FALSE(ui.exists("gesture.hint_partition"));
-    const app::FrameMemory& memory = ui.program().memory();
+    const app::FrameMemory& memory = ui.memory();
     ui.click_at(memory.stage.heal_button.center() + memory.stage_corner, ImGuiMouseButton_Left, 2);
     EXPECT_EQ(count_links(ui, LinkState::Intact), 10);
 }

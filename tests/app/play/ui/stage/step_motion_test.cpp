@@ -69,7 +69,7 @@ StageFrame frame_of(const render::Scene& stage, const sim::World& world) {
 }
 
 StageFrame frame_of(Interface& ui) {
-    return frame_of(ui.program().memory().stage, ui.world());
+    return frame_of(ui.memory().stage, ui.world());
 }
 
 void expect_no_jump(const StageFrame& before, const StageFrame& after) {
@@ -183,9 +183,9 @@ TEST(StepMotion, event_list_does_not_give_away_where_a_step_leads) {
     for (int step = 0; step < 2; ++step) {
         ui.queue(ImGuiKey_RightArrow);
         for (ui.run_frames(2); ui.session().step() != nullptr; ui.run_frames(1))
-            ASSERT_EQ(ui.program().data().events->rows.size(), ui.program().data().events->past_count);
+            ASSERT_EQ(ui.data().events->rows.size(), ui.data().events->past_count);
     }
-    EXPECT_EQ(ui.program().data().events->past_count, 2U);
+    EXPECT_EQ(ui.data().events->past_count, 2U);
 }
 
 TEST(StepMotion, manual_mode_shows_each_cause_first_and_never_jumps) {
@@ -206,11 +206,11 @@ TEST(StepMotion, comparison_steps_slowly_enough_for_the_other_branch) {
     ui.run_frames(2);
     int checked_frames = 0;
     while (ui.session().step() != nullptr) {
-        const sim::World before = ui.program().data().comparison->world;
+        const sim::World before = ui.data().comparison->world;
         ui.run_frames(1);
         if (before.network.in_flight_count() == 0 || ui.session().motion().opacity == 0) continue;
         // In one frame, each message of the other branch covers less than a third of its path.
-        const sim::Time elapsed = ui.program().data().comparison->world.now - before.now;
+        const sim::Time elapsed = ui.data().comparison->world.now - before.now;
         for (const sim::InFlight* message : before.network.in_flight())
             EXPECT_LT(std::min(elapsed, message->due - before.now), (message->due - message->sent) / 3);
         ++checked_frames;
@@ -221,7 +221,7 @@ TEST(StepMotion, comparison_steps_slowly_enough_for_the_other_branch) {
 TEST(StepMotion, counterexample_shows_each_cause_first_and_never_jumps) {
     Interface ui(paused(app_tests::quiet_scenario(), 0));
     ui.apply(app::OpenLink{"#breaks=vote_once_per_term"});
-    ASSERT_NE(ui.program().lesson(), nullptr);
+    ASSERT_NE(ui.lesson(), nullptr);
     ui.run_frames(30);
     const std::uint64_t events_before = ui.world().events;
     for (int step = 0; step < 3; ++step) {
@@ -259,7 +259,7 @@ TEST(StepMotion, move_of_a_challenge_lands_before_the_node_changes) {
 
 std::vector<render::Shape> picture_at_rest(Interface& ui) {
     ui.run_frames(kMaxFramesPerStep);
-    return ui.program().memory().stage.shapes;
+    return ui.memory().stage.shapes;
 }
 
 TEST(StepMotion, step_back_at_once_shows_the_picture_that_was_there_before) {
@@ -275,7 +275,7 @@ TEST(StepMotion, step_back_at_once_shows_the_picture_that_was_there_before) {
         for (; !pictures.empty(); pictures.pop_back()) {
             ui.queue(ImGuiKey_LeftArrow);
             ui.run_frames(2);
-            EXPECT_TRUE(ui.program().memory().stage.shapes == pictures.back()) << pictures.size() << is_manual;
+            EXPECT_TRUE(ui.memory().stage.shapes == pictures.back()) << pictures.size() << is_manual;
         }
     }
 }
@@ -305,8 +305,7 @@ TEST(StepMotion, tally_of_the_new_leader_stays_until_the_next_step) {
     Interface ui(paused(app_tests::quiet_scenario(), 0));
     while (!sim::current_leader(ui.world()))
         ui.press("→");
-    const render::HitArea leader =
-        *disc_of(ui.program().memory().stage, render::NodeTarget{*sim::current_leader(ui.world())});
+    const render::HitArea leader = *disc_of(ui.memory().stage, render::NodeTarget{*sim::current_leader(ui.world())});
     const auto is_vote = [&](const render::Shape& shape) {
         const auto* dot = std::get_if<render::Circle>(&shape);
         return dot != nullptr && dot->fill == ui.program().theme().leader &&

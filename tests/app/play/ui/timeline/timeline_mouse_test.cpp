@@ -24,8 +24,8 @@ class Lanes {
             .theme = &ui.program().theme(), .catalog = &ui.program().catalog(), .font_size = em, .highlighted = {}};
         const app::ViewState& view_state = ui.view_state();
         scene_ = render::timeline_scene(
-            ui.program().data().timeline, view, {0, 0, rect.width, rect.height}, view_state.visible_from,
-            view_state.visible_to, ui.session().now(),
+            ui.data().timeline, view, {0, 0, rect.width, rect.height}, view_state.visible_from, view_state.visible_to,
+            ui.session().now(),
             {.filter = view_state.message_filter, .bookmarks = ui.session().bookmarks(), .items = &items_});
     }
 
@@ -79,7 +79,7 @@ TEST(Timeline, hovered_arrow_shows_its_outcome_and_causes) {
     ui.move_to(arrow->at);
     ui.run_frames(40); // until its card appears
     EXPECT_EQ(ui.view_state().hovered, arrow->item.target) << "it is highlighted on the stage";
-    const app::TimelineCard* card = ui.program().data().timeline_card;
+    const app::TimelineCard* card = ui.data().timeline_card;
     ASSERT_NE(card, nullptr);
     EXPECT_NE(card->title.find("→"), std::string::npos) << card->title;
     EXPECT_TRUE(has_line(*card, "sent"));
@@ -89,7 +89,7 @@ TEST(Timeline, hovered_arrow_shows_its_outcome_and_causes) {
     EXPECT_TRUE(std::ranges::is_sorted(card->causes, std::greater(), &render::CausePoint::at));
     ui.move_to({-1000, -1000});
     ui.run_frames();
-    EXPECT_EQ(ui.program().data().timeline_card, nullptr);
+    EXPECT_EQ(ui.data().timeline_card, nullptr);
     EXPECT_FALSE(ui.view_state().hovered);
 }
 
@@ -101,7 +101,7 @@ TEST(Timeline, causes_of_an_election_lead_through_votes_to_its_timeout) {
     ASSERT_TRUE(mark);
     ui.move_to(mark->at);
     ui.run_frames(40);
-    const app::TimelineCard* card = ui.program().data().timeline_card;
+    const app::TimelineCard* card = ui.data().timeline_card;
     ASSERT_NE(card, nullptr);
     EXPECT_FALSE(card->sentences.empty());
     ASSERT_GE(card->causes.size(), 3U) << "the win, a vote, and the request for that vote";
@@ -117,7 +117,7 @@ TEST(Timeline, card_of_a_lost_message_gives_the_reason) {
     show_range(ui, 300 * kMs, 600 * kMs);
     const std::string reason(ui.program().catalog().get("lost.cut"));
     bool checked = false;
-    for (const render::MessageArrow& arrow : ui.program().data().timeline.messages.arrows) {
+    for (const render::MessageArrow& arrow : ui.data().timeline.messages.arrows) {
         if (!arrow.lost || arrow.in_flight || checked) continue;
         app::TimelineCardCache cache;
         const app::HoveredItem item{0,
@@ -216,7 +216,7 @@ TEST(Timeline, causes_of_a_heartbeat_end_at_its_timer) {
     const auto arrow = Lanes(ui).last(ItemKind::Message, ui.session().now());
     ASSERT_TRUE(arrow);
     ui.move_to(arrow->at);
-    const app::TimelineCard* card = ui.program().data().timeline_card;
+    const app::TimelineCard* card = ui.data().timeline_card;
     ASSERT_NE(card, nullptr);
     ASSERT_FALSE(card->causes.empty());
     EXPECT_GT(card->causes.back().at, arrow->item.at - 40 * kMs) << "and not at the heartbeat before";
@@ -228,7 +228,7 @@ TEST(Timeline, hovered_item_is_cleared_when_the_run_is_replaced) {
     const auto arrow = Lanes(ui).last(ItemKind::Message, ui.session().now());
     ASSERT_TRUE(arrow);
     ui.move_to(arrow->at);
-    ASSERT_TRUE(ui.program().memory().timeline.hovered);
+    ASSERT_TRUE(ui.memory().timeline.hovered);
     ui.apply(app::CreateCluster{app_tests::quiet_scenario(3).config, 0});
     EXPECT_LT(ui.session().run().known_until(0), 1000 * kMs);
 }

@@ -10,7 +10,14 @@
 
 namespace app {
 
-void help_dialog(const Style& style, std::optional<HelpPage> requested_page, const LessonLibrary& lessons,
-                 Actions& actions);
+enum class HelpPage { Keys, AllKeys, Mouse, Symbols, Glossary };
+
+class HelpDialog {
+  public:
+    void show(const Style& base_style, const LessonLibrary& lessons, Actions& actions);
+
+  private:
+    std::optional<HelpPage> chosen_page_; // it stays while the dialog is closed
+};
 
 } // namespace app

@@ -7,13 +7,10 @@
 #include <vector>
 
 #include "app/framework/ui/style.h"
+#include "app/play/files/film_playback.h"
 #include "app/play/lesson/lesson_player.h"
-#include "app/play/panel_data/caption_track.h"
-#include "app/play/panel_data/violation_cache.h"
-#include "app/play/session/film_plan.h"
 #include "app/play/session/view_state.h"
 #include "app/play/ui/dialogs/dialog_context.h"
-#include "app/play/ui/shared/run_context.h"
 #include "app/system/media_writer.h"
 #include "raft/history/run.h"
 #include "render/scene/scene.h"
@@ -28,16 +25,6 @@ struct PictureExport {
     render::Color background;
 };
 
-// The moment that a picture shows.
-struct PictureMoment {
-    const history::History& history;
-    const sim::World& world;
-    double speed = 0;                    // of playback; short effects depend on it
-    ViolationCache* violation = nullptr; // set only for a frame of a film
-    render::Motion motion = {};
-    const Caption* caption = nullptr;                  // set only for a frame of a film with captions
-    const render::MessageCard* message_card = nullptr; // set only for a still picture
-};
 struct PictureContents {
     std::string title;
     std::string narration;                // the text of the lesson's card; may be empty
@@ -55,13 +42,12 @@ std::optional<std::string> write_export(const PictureExport& picture_export, con
 // A film being recorded, a few film frames per window frame.
 class FilmRecording {
   public:
-    // `run` is a private copy of the current branch, since the session may change during the recording.
     FilmRecording(std::unique_ptr<FilmWriter> writer, const RecordFilm& film, history::Run run, SlowMotion slow_motion);
 
     const std::string& path() const { return path_; }
-    FilmProgress progress() const { return {.frames_done = frames_done_, .frame_count = moments_.frame_count()}; }
+    FilmProgress progress() const { return {.frames_done = frames_done_, .frame_count = playback_.frame_count()}; }
     // Returns whether only finish() remains to be called.
-    bool complete() const { return frames_done_ == moments_.frame_count() && writer_->is_ready(); }
+    bool complete() const { return frames_done_ == playback_.frame_count() && writer_->is_ready(); }
 
     // Records as many frames as fit into a short time budget. Returns an error message on failure.
     std::optional<std::string> record_frames(const Style& style, const ViewState& view_state,
@@ -71,13 +57,7 @@ class FilmRecording {
   private:
     std::unique_ptr<FilmWriter> writer_;
     std::string path_;
-    double speed_;
-    SlowMotion slow_motion_;
-    history::Run run_;
-    FilmMoments moments_;
-    sim::Cursor cursor_;
-    ViolationCache violation_;
-    std::optional<CaptionTrack> captions_;
+    FilmPlayback playback_;
     int frames_done_ = 0;
 };
 

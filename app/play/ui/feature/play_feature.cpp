@@ -1,10 +1,11 @@
-// Defines the feature Play: its entry in the top bar, and the items of the course that are runs.
+// Defines the feature Play: its entry in the top bar, the items of the course that are runs, and its service.
 #include <algorithm>
 
 #include "app/framework/feature.h"
 #include "app/play/files/card_picture.h"
 #include "app/play/lesson/counterexample.h"
 #include "app/play/text/flaw_text.h"
+#include "app/play/ui/feature/play_service.h"
 #include "app/play/ui/run_screen.h"
 
 namespace app {
@@ -110,15 +111,30 @@ class TraceItemKind final : public PlayableKind {
     }
 };
 
+std::optional<Notice> set_up_play(const Workspace& workspace) {
+    auto& play = workspace.shared.emplace<PlayState>(workspace);
+    workspace.storage.add_preferences(play.recent_files);
+    play.run = std::make_shared<RunScreen>(workspace);
+    play.view_state.tab = workspace.settings.tab;
+    play.autosave.refresh_earlier(last_session(workspace));
+    return std::nullopt;
+}
+
+std::shared_ptr<Screen> screen_of_play(const Workspace& workspace) {
+    return run_of_place(workspace);
+}
+
 } // namespace
 
-// The program opens the files and links of runs and lessons itself, so they have no entries here.
+// The service opens each file and link that no other feature recognizes, so runs and lessons have no file types here.
 Feature play_feature() {
     return {
-        .places = {{"play", make_screen<RunScreen>}},
+        .set_up = set_up_play,
+        .places = {{"play", screen_of_play, /*is_kept=*/false}},
         .item_kinds = {make_item_kind<LessonItemKind>, make_item_kind<ScenarioItemKind>,
                        make_item_kind<CounterexampleItemKind>, make_item_kind<TraceItemKind>},
         .link_keys = {{"trace"}},
+        .make_service = make_play_service,
     };
 }
 

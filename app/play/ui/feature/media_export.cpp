@@ -1,4 +1,4 @@
-#include "app/program/media_export.h"
+#include "app/play/ui/feature/media_export.h"
 
 #include <chrono>
 #include <utility>
@@ -8,7 +8,6 @@
 #include "app/play/text/violation_labels.h"
 #include "app/play/ui/shared/scene_view.h"
 #include "app/system/file_system.h"
-#include "raft/history/replay.h"
 #include "render/figures/picture.h"
 #include "render/scene/svg.h"
 #include "render/scene/text_layout.h"
@@ -31,11 +30,6 @@ std::variant<PictureBytes, std::string> encode(const PictureExport& picture_expo
 
 // The maximum time for which recording may delay the window's next frame.
 constexpr std::chrono::milliseconds kTimeBudget{60};
-
-FilmMoments moments_of(history::Run& run, const RecordFilm& film, SlowMotion slow_motion) {
-    run.at(film.to); // simulates the run up to the end of the film
-    return {{.from = film.from, .to = film.to, .speed = film.speed}, run, slow_motion};
-}
 
 } // namespace
 
@@ -72,32 +66,17 @@ std::optional<std::string> write_export(const PictureExport& picture_export, con
 
 FilmRecording::FilmRecording(std::unique_ptr<FilmWriter> writer, const RecordFilm& film, history::Run run,
                              SlowMotion slow_motion)
-    : writer_(std::move(writer)),
-      path_(film.path),
-      speed_(film.speed),
-      slow_motion_(slow_motion),
-      run_(std::move(run)),
-      moments_(moments_of(run_, film, slow_motion)),
-      cursor_(history::replay(run_, {0, film.from})) {
-    if (film.has_captions) captions_.emplace();
-}
+    : writer_(std::move(writer)), path_(film.path), playback_(film, std::move(run), slow_motion) {}
 
 std::optional<std::string> FilmRecording::record_frames(const Style& style, const ViewState& view_state,
                                                         const PictureContents& contents) {
     const auto begin = std::chrono::steady_clock::now();
-    const sim::InputSequence inputs = run_.inputs(0);
-    while (frames_done_ < moments_.frame_count() && writer_->is_ready() &&
+    while (frames_done_ < playback_.frame_count() && writer_->is_ready() &&
            std::chrono::steady_clock::now() - begin < kTimeBudget) {
-        cursor_.play(inputs, moments_.at(frames_done_));
-        PictureMoment moment{.history = run_.history(0),
-                             .world = cursor_.world(),
-                             .speed = speed_,
-                             .violation = &violation_,
-                             .motion = moments_.motion(frames_done_, cursor_.world(), inputs)};
-        if (captions_) moment.caption = &captions_->update(run_, moment.world, speed_, slow_motion_, style.catalog);
+        const PictureMoment moment = playback_.play_to(frames_done_, style.catalog);
         if (auto error = writer_->add(export_of(style, view_state, moment, contents).scenes)) return error;
         ++frames_done_;
-        if (frames_done_ == moments_.frame_count()) writer_->end();
+        if (frames_done_ == playback_.frame_count()) writer_->end();
     }
     return std::nullopt;
 }

@@ -1,4 +1,4 @@
-#include "app/program/help_dialog.h"
+#include "app/play/ui/dialogs/help_dialog.h"
 
 #include <algorithm>
 #include <array>
@@ -11,7 +11,6 @@
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
 #include "app/play/commands/command_table.h"
-#include "app/play/ui/shared/tab_bar.h"
 #include "render/logs/log_table.h"
 #include "render/scene/draw.h"
 #include "render/scene/symbols.h"
@@ -359,7 +358,7 @@ std::string_view text_key_of(const Style& style, const PageTab& tab) {
     return tab.page == HelpPage::Mouse && style.touch_size > 0 ? "help.page_touch" : tab.text_key;
 }
 
-void page_tabs(const Style& style, HelpPage current, Actions& actions) {
+void page_tabs(const Style& style, HelpPage current, std::optional<HelpPage>& chosen) {
     const auto label_of = [&](const PageTab& tab) { return style.imgui_label(text_key_of(style, tab), tab.id); };
     float total_width = 0;
     for (const PageTab& tab : kPages)
@@ -373,21 +372,19 @@ void page_tabs(const Style& style, HelpPage current, Actions& actions) {
     for (const PageTab& tab : kPages) {
         const ImVec2 size{std::max(tab_width(style, label_of(tab)) * scale, style.touch_size), ImGui::GetFrameHeight()};
         if (&tab != &kPages.front()) ImGui::SameLine(0, 0);
-        if (tab_button(style, label_of(tab), size, tab.page == current_tab))
-            actions.emplace_back(ShowHelpPage{tab.page});
+        if (tab_button(style, label_of(tab), size, tab.page == current_tab)) chosen = tab.page;
     }
     ImGui::Dummy({0, style.em * 0.3F});
 }
 
-void common_keys_page(const Style& style, Actions& actions) {
+void common_keys_page(const Style& style, std::optional<HelpPage>& chosen) {
     KeyGroup group{"keys.group_common", {}};
     for (const Command command : {Command::Palette, Command::PlayOrPause, Command::Next, Command::Previous,
                                   Command::Slower, Command::SelectNode, Command::KillOrRestart, Command::Heal,
                                   Command::AskWhy, Command::Undo, Command::PressHighlighted})
         group.rows.push_back(&info(command));
     key_group(style, group, key_cap_width(style, info(Command::Next).keys_in_help()) + style.em);
-    if (ImGui::Button(style.imgui_label("help.all_keys", "all_keys").c_str()))
-        actions.emplace_back(ShowHelpPage{HelpPage::AllKeys});
+    if (ImGui::Button(style.imgui_label("help.all_keys", "all_keys").c_str())) chosen = HelpPage::AllKeys;
 }
 
 // Calls `draw` in one column, and lists things to try in another.
@@ -402,16 +399,17 @@ void with_suggestions(const Style& style, const Draw& draw) {
     ImGui::EndTable();
 }
 
-void draw_help_window(const Style& style, HelpPage page, const LessonLibrary& lessons, float width, Actions& actions) {
+void draw_help_window(const Style& style, HelpPage page, std::optional<HelpPage>& chosen, const LessonLibrary& lessons,
+                      float width, Actions& actions) {
     if (!begin_dialog(style, style.text("help.title"), "help_window", width, actions)) return;
-    page_tabs(style, page, actions);
+    page_tabs(style, page, chosen);
     {
         const DialogBody body(style);
         int& previous_page = *ImGui::GetStateStorage()->GetIntRef(ImGui::GetID("page"));
         if (previous_page != static_cast<int>(page)) ImGui::SetScrollY(0);
         previous_page = static_cast<int>(page);
         switch (page) {
-            case HelpPage::Keys: with_suggestions(style, [&] { common_keys_page(style, actions); }); break;
+            case HelpPage::Keys: with_suggestions(style, [&] { common_keys_page(style, chosen); }); break;
             case HelpPage::AllKeys: keys_page(style); break;
             case HelpPage::Mouse: gestures_page(style); break;
             case HelpPage::Symbols: with_suggestions(style, [&] { legend(style); }); break;
@@ -424,10 +422,9 @@ void draw_help_window(const Style& style, HelpPage page, const LessonLibrary& le
 
 } // namespace
 
-void help_dialog(const Style& base_style, std::optional<HelpPage> requested_page, const LessonLibrary& lessons,
-                 Actions& actions) {
+void HelpDialog::show(const Style& base_style, const LessonLibrary& lessons, Actions& actions) {
     const HelpPage page =
-        requested_page.value_or(base_style.touch_size > 0 ? HelpPage::Mouse : HelpPage::Keys); // a phone has no keys
+        chosen_page_.value_or(base_style.touch_size > 0 ? HelpPage::Mouse : HelpPage::Keys); // a phone has no keys
     // The text shrinks so that the whole page fits in the window. If it would become too small to read, as on a phone,
     // the page scrolls instead.
     const ImVec2 screen = ImGui::GetIO().DisplaySize;
@@ -442,7 +439,7 @@ void help_dialog(const Style& base_style, std::optional<HelpPage> requested_page
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {style.em * 0.55F, style.em * 0.45F});
     const float padding_y = std::max(style.em * 0.36F, std::ceil((base_style.touch_size - ImGui::GetFontSize()) / 2));
     ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {style.em * 0.75F, padding_y});
-    draw_help_window(style, page, lessons, kPageSize.x - 4, actions);
+    draw_help_window(style, page, chosen_page_, lessons, kPageSize.x - 4, actions);
     ImGui::PopStyleVar(2);
 }
 

@@ -1,0 +1,57 @@
+// Opens files, links and pasted texts, and begins or continues runs. Each function returns the actions that show the
+// result, or a notice that says what is wrong.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "app/play/files/open_document.h"
+#include "app/play/session/run_actions.h"
+#include "app/play/ui/play_state.h"
+
+namespace app {
+
+// --- Files, links and texts. A feature may recognize them; all others open as runs or lessons. ---
+
+// A lesson begins at the `chapter`, or resumes.
+Actions open_path(const Workspace& workspace, const std::string& path, std::optional<std::size_t> chapter);
+Actions open_dropped(const Workspace& workspace, const std::vector<std::string>& paths);
+Actions open_clipboard(const Workspace& workspace);
+Actions open_pasted_text(const Workspace& workspace, std::string_view text);
+// `shown_run` is null on a page.
+Actions follow_link(const Workspace& workspace, std::string_view text, const RunScreen* shown_run);
+// `opened` must not be a problem. `path` is empty for a text.
+Actions show_opened(const Workspace& workspace, OpenedFile opened, const std::string& path,
+                    std::optional<std::size_t> chapter);
+void add_recent_file(const Workspace& workspace, const std::string& path);
+
+// --- Runs without a file ---
+
+Actions begin_run(const Workspace& workspace, const CreateCluster& cluster);
+Actions begin_run(const Workspace& workspace, const PlayOn& run);
+Actions begin_run(const Workspace& workspace, const OpenPausedRun& run);
+Actions begin_run(const Workspace& workspace, const WatchRun& run);
+Actions begin_run(const Workspace& workspace, const ReplayWithFlaws& change);
+Actions begin_run(const Workspace& workspace, const ReplayWithRuleToggled& change);
+
+// Returns the configuration and the inputs of the session's current branch.
+file::Scenario current_branch_of(const Session& session);
+
+// --- Recorded runs ---
+
+// Makes the recording continue with the run that has just opened. It must follow the push, because the previous run
+// closes its recording then.
+struct ResumeRecording : ScreenAction {
+    enum class Source { LastRun, EarlierRun, Reload };
+    Source source{};
+    std::string path = {}; // of an earlier run
+};
+void resume_recording(const Workspace& workspace, const ResumeRecording& resume);
+
+Actions open_play(const Workspace& workspace, std::string_view run_before_reload);
+Actions continue_last_run(const Workspace& workspace);
+Actions continue_earlier_run(const Workspace& workspace, const std::string& path);
+
+} // namespace app
