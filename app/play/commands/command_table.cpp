@@ -132,12 +132,17 @@ Outcome switch_manual_mode(const CommandState& state) {
     return {{ApplyInputs{sim::SetTimeMode{manual ? sim::TimeMode::Timed : sim::TimeMode::Manual}}}};
 }
 
+// A lesson that controls the cluster offers no next events, so the keys scroll its card.
+Outcome move_vertically(const CommandState& state, int offset) {
+    return state.policy().controls_cluster ? select_next(state, offset) : Outcome{{ScrollLessonCard{offset}}};
+}
+
 Outcome select_above(const CommandState& state) {
-    return select_next(state, -1);
+    return move_vertically(state, -1);
 }
 
 Outcome select_below(const CommandState& state) {
-    return select_next(state, 1);
+    return move_vertically(state, 1);
 }
 
 raft::NodeId node_of_digit(const CommandState& state) {

@@ -5,10 +5,11 @@
 
 #include "app/framework/text/languages.h"
 #include "app/framework/text/short_text.h"
-#include "render/scene/text_layout.h"
 
 namespace app {
 namespace {
+
+using Kind = CardParagraph::Kind;
 
 void add_paragraphs(CardBody& body, const lesson::Texts& texts, const CardLanguages& languages) {
     const std::string first = localized_text(texts, languages.first);
@@ -17,7 +18,7 @@ void add_paragraphs(CardBody& body, const lesson::Texts& texts, const CardLangua
     if (languages.second.empty()) return;
     std::string second = localized_text(texts, languages.second);
     // If the lesson lacks the second language, the text would be the same: show it once.
-    if (second != first) body.paragraphs.push_back({.text = std::move(second), .muted = true});
+    if (second != first) body.paragraphs.push_back({.text = std::move(second), .kind = Kind::Translation});
 }
 
 // A question with its compiled step, which holds the log entries that the user chooses from.
@@ -66,45 +67,33 @@ CardBody question_body(const QuestionContext& question, const render::Catalog& c
     return body;
 }
 
-std::string answer_outcome_text(const QuestionContext& question, std::optional<std::size_t> chosen, std::size_t correct,
-                                const render::Catalog& catalog, const CardLanguages& languages) {
+// A question that was skipped gets its answer, without a judgement.
+CardParagraph verdict_of(const QuestionContext& question, std::optional<std::size_t> chosen,
+                         const render::Catalog& catalog, const CardLanguages& languages) {
+    const auto bold = [](const std::string& text) { return "**" + text + "**"; };
+    const std::size_t correct = question.compiled.question->correct;
     const std::string correct_name = choice_name(question, correct, catalog, languages);
-    if (!chosen) return catalog.fill("lesson.outcome", {{"right", correct_name}});
+    if (!chosen) return {bold(catalog.fill("lesson.outcome", {{"right", correct_name}}))};
+    if (chosen == correct)
+        return {bold(catalog.fill("lesson.outcome_right", {{"choice", correct_name}})), Kind::RightAnswer};
     const std::string chosen_name = choice_name(question, *chosen, catalog, languages);
-    if (chosen == correct) return catalog.fill("lesson.outcome_right", {{"choice", chosen_name}});
-    return catalog.fill("lesson.outcome_other", {{"choice", chosen_name}, {"right", correct_name}});
+    return {bold(catalog.fill("lesson.outcome_other", {{"choice", chosen_name}, {"right", correct_name}})),
+            Kind::WrongAnswer};
 }
 
-// Adds the question's explanation, and begins its first paragraph with the outcome in bold.
+// Puts the verdict and the question's explanation before the text of the step.
 void add_outcome(CardBody& body, const QuestionContext& question, std::optional<std::size_t> chosen,
-                 std::size_t correct, const render::Catalog& catalog, const CardLanguages& languages) {
-    const std::string outcome = answer_outcome_text(question, chosen, correct, catalog, languages);
-    const std::size_t index = body.paragraphs.size();
-    add_paragraphs(body, question.definition.explanation, languages);
-    if (body.paragraphs.size() == index) body.paragraphs.emplace_back();
-    std::string& explanation = body.paragraphs[index].text;
-    // Chinese has no space between sentences.
-    const bool needs_space = !outcome.ends_with("。") && !render::is_chinese(render::first_character(explanation).code);
-    explanation = "**" + outcome + "**" + (needs_space ? " " : "") + explanation;
+                 const render::Catalog& catalog, const CardLanguages& languages) {
+    CardBody outcome{.paragraphs = {verdict_of(question, chosen, catalog, languages)}};
+    add_paragraphs(outcome, question.definition.explanation, languages);
+    body.paragraphs.insert(body.paragraphs.begin(), outcome.paragraphs.begin(), outcome.paragraphs.end());
 }
 
 void add_choice(CardBody& body, const QuestionContext& question, std::size_t chosen, const render::Catalog& catalog,
                 const CardLanguages& languages) {
     const std::string name = choice_name(question, chosen, catalog, languages);
-    body.paragraphs.push_back({.text = catalog.fill("lesson.you_said", {{"choice", name}}), .small = true});
-}
-
-// The choice with the longest name, other than `excluded`.
-std::size_t longest_choice(const QuestionContext& question, std::optional<std::size_t> excluded,
-                           const render::Catalog& catalog, const CardLanguages& languages) {
-    const std::size_t choices = question.definition.choices.size();
-    const bool skips_first = excluded == 0U && choices > 1;
-    std::size_t longest = skips_first ? 1 : 0;
-    const auto length = [&](std::size_t choice) { return choice_name(question, choice, catalog, languages).size(); };
-    for (std::size_t i = 0; i < choices; ++i) {
-        if (i != excluded && length(i) > length(longest)) longest = i;
-    }
-    return longest;
+    body.paragraphs.push_back(
+        {.text = catalog.fill("lesson.you_said", {{"choice", name}}), .kind = Kind::PendingAnswer});
 }
 
 } // namespace
@@ -131,8 +120,7 @@ CardBody body_of(const LessonPlayer& lesson, const render::Catalog& catalog, con
         add_choice(body, question_at(lesson.lesson(), choice->asked_at), choice->chosen, catalog, languages);
     }
     if (const auto outcome = lesson.outcome()) {
-        add_outcome(body, question_at(lesson.lesson(), outcome->asked_at), outcome->chosen, outcome->correct, catalog,
-                    languages);
+        add_outcome(body, question_at(lesson.lesson(), outcome->asked_at), outcome->chosen, catalog, languages);
     }
     return body;
 }
@@ -152,27 +140,24 @@ std::vector<CardBody> all_bodies(const lesson::CompiledLesson& lesson, const ren
         add_paragraphs(body, lesson.step(step).text, languages);
         bodies.push_back(std::move(body));
     }
-    // The outcome of a question appears below the text of the step that decides it.
     for (std::size_t step = 0; step < lesson.steps.size(); ++step) {
-        const auto& compiled_question = lesson.steps[step].question;
-        if (!compiled_question) continue;
+        if (!lesson.steps[step].question) continue;
+        const std::size_t decided_at = lesson.steps[step].question->decided_at;
         const QuestionContext question = question_at(lesson, step);
         bodies.push_back(question_body(question, catalog, languages));
-        CardBody decided = bodies[compiled_question->decided_at];
-        add_outcome(decided, question, longest_choice(question, compiled_question->correct, catalog, languages),
-                    compiled_question->correct, catalog, languages);
-        bodies.push_back(std::move(decided));
-        // Until that step, the card shows what the user chose.
-        const std::size_t longest = longest_choice(question, std::nullopt, catalog, languages);
-        for (std::size_t pending = step; pending <= compiled_question->decided_at; ++pending) {
-            CardBody waiting = bodies[pending];
-            if (pending == compiled_question->decided_at && pending == step) {
+        for (std::size_t choice = 0; choice < question.definition.choices.size(); ++choice) {
+            // Until the question is decided, the card shows what the user chose.
+            for (std::size_t pending = step; pending <= decided_at; ++pending) {
+                CardBody waiting;
                 // A step that decides its own question shows the question in place of its text.
-                waiting = {};
-                add_paragraphs(waiting, question.definition.text, languages);
+                add_paragraphs(waiting, decided_at == step ? question.definition.text : lesson.step(pending).text,
+                               languages);
+                add_choice(waiting, question, choice, catalog, languages);
+                bodies.push_back(std::move(waiting));
             }
-            add_choice(waiting, question, longest, catalog, languages);
-            bodies.push_back(std::move(waiting));
+            CardBody decided = bodies[decided_at];
+            add_outcome(decided, question, choice, catalog, languages);
+            bodies.push_back(std::move(decided));
         }
     }
     return bodies;

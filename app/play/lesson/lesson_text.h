@@ -23,9 +23,15 @@ CardLanguages card_languages(const Languages& languages, const lesson::Lesson& l
                              bool both);
 
 struct CardParagraph {
+    enum class Kind {
+        Text,
+        Translation,   // the paragraph before it, in the second language
+        PendingAnswer, // what the user chose, until the run decides the question
+        RightAnswer,   // the verdict on the user's choice
+        WrongAnswer,
+    };
     std::string text; // **double stars** mark bold text
-    bool small = false;
-    bool muted = false;
+    Kind kind = Kind::Text;
 };
 
 struct CardBody {

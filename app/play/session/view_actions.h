@@ -62,6 +62,9 @@ struct PressedKey {               // A key that is bound to a command was presse
     std::string_view catalog_key; // describes the command
 };
 struct FocusRequestBox {};
+struct ScrollLessonCard {
+    int lines = 0; // negative: up
+};
 // Enables arrow-key navigation between controls. If that is already on, moves the focus to the next part of the window.
 struct FocusNextPart {};
 struct LeaveKeyboardFocus {};
@@ -142,7 +145,7 @@ using ViewAction =
                  ShowTimeRange, FilterLane, ShowHeartbeats, ShowAllMessages, ShowLogsFrom, ToggleMinorEvents,
                  ToggleEventExpanded, ToggleRuleExpanded, TogglePropertyExpanded, RememberStepKind, ClosePanel,
                  DismissHint, ZoomToNode, Compare, SelectNext, HideClients, ShowAllClients, SetLineTool, RequestForm,
-                 HoldRequest, ShowLogTable, ToggleVariables, OpenMessage>;
+                 HoldRequest, ShowLogTable, ToggleVariables, OpenMessage, ScrollLessonCard>;
 template <AlternativeOf<ViewAction> T>
 inline constexpr bool kIsAction<T> = true;
 

@@ -212,6 +212,7 @@ void apply(ViewState& view_state, const ViewAction& action, const PanelPlacement
                 view_state.pressed_key = pressed;
                 view_state.seconds_since_key_press = 0;
             },
+            [&](const ScrollLessonCard& scroll) { view_state.requests.lesson_card_lines += scroll.lines; },
             [&](FocusRequestBox) {
                 if (panels.card_hides_request_box) view_state.exchange.clear();
                 view_state.requests.focuses_request_box = true;

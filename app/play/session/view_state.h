@@ -57,7 +57,8 @@ struct FrameRequests {
     enum class Focus { Unchanged, NextPart, Card };
     Focus focus = Focus::Unchanged; // where the keyboard focus moves
     bool focuses_request_box = false;
-    bool opens_menu = false; // see RunView::menu
+    bool opens_menu = false;   // see RunView::menu
+    int lesson_card_lines = 0; // how far the card's text scrolls down
 };
 
 struct ViewState : RunView {

@@ -5,6 +5,7 @@
 #include <cmath>
 #include <numbers>
 #include <optional>
+#include <utility>
 
 #include "app/framework/text/languages.h"
 #include "app/framework/text/short_text.h"
@@ -13,7 +14,6 @@
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
 #include "app/play/lesson/lesson_actions.h"
-#include "app/play/lesson/lesson_focus.h"
 #include "app/play/session/run_actions.h"
 #include "render/scene/sentence.h"
 #include "render/scene/text_layout.h"
@@ -37,32 +37,32 @@ constexpr float kMarginBottom = 0.85F;
 constexpr float kMinChapterWidth = 10;
 constexpr float kRowGap = 0.7F;
 constexpr float kParagraphGap = 0.15F;
-constexpr float kSecondaryTextScale = 0.84F; // text in the second language, relative to the first
 
-// Text sizes in descending order, each with the fraction of the window's height that the card may use. The longest step
-// gets the largest size at which it fits; shorter steps get larger text in the same space.
+// Relative to the size of the card's text.
+constexpr float kSecondaryTextScale = 0.84F;
+constexpr float kSignWidth = 1.25F;
+constexpr float kScrollStep = 1.5F; // about one line
+
+// Text sizes in descending order, each with the fraction of the window's height that the card may use. A lesson gets
+// the largest size at which its longest step fits. If none does, it gets the smallest, and long steps scroll.
 struct TextSize {
     float em;
     float max_height_fraction;
 };
-constexpr float kMaxCardHeightFraction = 0.36F;
-constexpr float kMaxHeightFractionForLargeText = 0.5F; // in a small window with large text
-constexpr float kMaxHeightFractionBelowTable = 0.24F;  // for text above normal size, if the logs form a table
-constexpr std::array kTextSizes{TextSize{kHugeText, 0.24F},
-                                TextSize{1.4F, 0.27F},
-                                TextSize{kLargeText, 0.31F},
-                                TextSize{1.1F, kMaxCardHeightFraction},
-                                TextSize{kNormalText, kMaxCardHeightFraction},
-                                TextSize{kSmallText, 0.38F},
-                                TextSize{0.75F, 0.4F},
-                                TextSize{0.65F, 0.42F},
-                                TextSize{0.55F, 0.42F},
-                                TextSize{0.48F, kMaxHeightFractionForLargeText}};
+constexpr float kMaxCardHeightFraction = 0.4F;
+constexpr std::array kTextSizes{TextSize{kHugeText, 0.24F},   TextSize{1.4F, 0.27F},
+                                TextSize{kLargeText, 0.36F},  TextSize{1.1F, 0.36F},
+                                TextSize{kNormalText, 0.36F}, TextSize{kSmallText, kMaxCardHeightFraction}};
 
-// Returns the smallest text size. In presentation mode the text does not shrink below normal; the card grows instead.
+// Only text that the user has enlarged may be smaller than the window's normal text.
 float min_text_size(const Style& style) {
-    if (style.touch_size > 0) return kSmallText; // a phone's text is small already
-    return style.presenting ? kNormalText : kTextSizes.back().em;
+    return style.text_scale > 1 && !style.presenting ? kSmallText : kNormalText;
+}
+
+// Returns the fraction of the window's height that the card takes before its text scrolls. A few lines of large text,
+// or of a phone's narrow text, need more of it.
+float height_fraction_before_scrolling(const Style& style) {
+    return style.presenting || style.touch_size > 0 || style.text_scale > 1 ? 0.5F : kMaxCardHeightFraction;
 }
 
 float card_width(const Style& style, float window_width) {
@@ -70,16 +70,35 @@ float card_width(const Style& style, float window_width) {
     return std::round(std::min(window_width - style.em * 1.6F, style.em * max_width));
 }
 
-// On a touch screen, enlarges a question so that its text is not smaller than that of its choices.
-float text_size_of(const Style& style, const CardBody& body, float size) {
-    return style.touch_size > 0 && !body.choices.empty() ? std::max(size, kNormalText) : size;
+using ParagraphKind = CardParagraph::Kind;
+
+// A verdict's sign stands to the left of its lines. The text says the same, so a screen reader leaves it out.
+std::string_view sign_of(ParagraphKind kind) {
+    if (kind == ParagraphKind::RightAnswer) return "✓";
+    return kind == ParagraphKind::WrongAnswer ? "✗" : "";
 }
 
-// `size` is relative to Style::em.
+render::Color color_of(ParagraphKind kind, const render::Theme& theme) {
+    switch (kind) {
+        case ParagraphKind::RightAnswer: return theme.leader_text;
+        case ParagraphKind::WrongAnswer: return theme.trouble_text;
+        case ParagraphKind::Translation: return theme.muted_text;
+        case ParagraphKind::Text:
+        case ParagraphKind::PendingAnswer: break;
+    }
+    return theme.text;
+}
+
+// `size` is relative to Style::em, here and below.
+float indent_of(const Style& style, const CardParagraph& paragraph, float size) {
+    return sign_of(paragraph.kind).empty() ? 0 : std::round(style.em * size * kSignWidth);
+}
+
 render::Paragraph layout_card_paragraph(const Style& style, const CardParagraph& paragraph, float size, float width) {
-    const float scale = paragraph.small || paragraph.muted ? kSecondaryTextScale : 1;
-    return render::layout_sentence(text_runs(paragraph.text), SymbolScope::nodes(),
-                                   style.em * std::max(size * scale, min_text_size(style)), width);
+    const float indent = indent_of(style, paragraph, size);
+    if (paragraph.kind == ParagraphKind::Translation || paragraph.kind == ParagraphKind::PendingAnswer)
+        size = std::max(size * kSecondaryTextScale, style.presenting ? kNormalText : kSmallText);
+    return render::layout_sentence(text_runs(paragraph.text), SymbolScope::nodes(), style.em * size, width - indent);
 }
 
 constexpr float kChoiceGap = 0.5F;  // em
@@ -155,8 +174,7 @@ LessonCardPlan layout_card(const Style& style, const RunContent& context, float 
     return plan;
 }
 
-float body_height(const Style& style, const CardBody& body, float requested_size, float width) {
-    const float size = text_size_of(style, body, requested_size);
+float body_height(const Style& style, const CardBody& body, float size, float width) {
     float height = 0;
     for (const CardParagraph& paragraph : body.paragraphs) {
         if (height > 0) height += style.em * kParagraphGap;
@@ -387,9 +405,15 @@ void draw_body(const Style& style, const CardBody& body, float size, float width
     for (const CardParagraph& paragraph : body.paragraphs) {
         if (y > corner.y) y += style.em * kParagraphGap;
         const render::Paragraph lines = layout_card_paragraph(style, paragraph, size, width);
-        draw_paragraph(style, paragraph.text, lines, {corner.x, y},
-                       paragraph.muted ? style.theme.muted_text : style.theme.text);
-        url_links(style, lines, {corner.x, y}, links, actions);
+        const render::Color color = color_of(paragraph.kind, style.theme);
+        if (const std::string_view sign = sign_of(paragraph.kind); !sign.empty()) {
+            const TextStyle text_style(style, size, render::Weight::SemiBold);
+            const float top = std::round(y + (lines.pitch - ImGui::GetTextLineHeight()) / 2);
+            ImGui::GetWindowDrawList()->AddText({corner.x, top}, to_u32(color), sign.data(), sign.data() + sign.size());
+        }
+        const ImVec2 start{corner.x + indent_of(style, paragraph, size), y};
+        draw_paragraph(style, paragraph.text, lines, start, color);
+        url_links(style, lines, start, links, actions);
         y += lines.height();
     }
     // Reserve the space: text that was drawn directly has no size for ImGui's layout.
@@ -400,6 +424,27 @@ void draw_body(const Style& style, const CardBody& body, float size, float width
     choice_buttons(style, body, size, width, focus, actions);
 }
 
+// Draws the text of the step in a window that scrolls if the text is too long. The scrollbar is in the card's padding.
+void text_window(const Style& style, const RunContext& context, const LessonCardPlan& plan, bool focus,
+                 Actions& actions) {
+    const CardBody body = body_of(*context.lesson, style.catalog, context.card_languages);
+    // A new text is shown from its beginning, which is where a verdict is.
+    const auto text_id = static_cast<int>(ImGui::GetID(body.paragraphs.empty() ? "" : body.paragraphs[0].text.c_str()));
+    if (std::exchange(*ImGui::GetStateStorage()->GetIntRef(ImGui::GetID("shown_text")), text_id) != text_id)
+        ImGui::SetNextWindowScroll({0, 0});
+    ImGui::SetCursorPos({plan.text.x, plan.text.y});
+    const ImVec2 size{plan.text.width + std::round(style.em), plan.text.height};
+    if (ImGui::BeginChild("###lesson_text", size, ImGuiChildFlags_NavFlattened)) {
+        if (const int lines = context.requests.lesson_card_lines; lines != 0)
+            ImGui::SetScrollY(ImGui::GetScrollY() +
+                              static_cast<float>(lines) * kScrollStep * plan.text_size * style.em);
+        const SymbolScope symbols = card_symbols(style, context);
+        draw_body(style, body, plan.text_size, plan.text.width, focus, actions);
+        reading_button(style, *context.lesson, actions);
+    }
+    ImGui::EndChild();
+}
+
 } // namespace
 
 SymbolScope card_symbols(const Style& style, const RunContent& context) {
@@ -408,26 +453,27 @@ SymbolScope card_symbols(const Style& style, const RunContent& context) {
     return {style, context.world};
 }
 
-// Finds the largest text size at which the longest step fits, and caches it in `measurement_` with that step's height.
+// Finds the lesson's text size and the height of its longest step, unless `measurement_` has them already.
 void LessonCard::measure(const Style& style, const RunContent& context, const CardSpace& space) {
-    const CardLanguages& languages = context.card_languages;
-    const bool up_to_date = measurement_.em == style.em && measurement_.presenting == style.presenting &&
-                            measurement_.space == space && measurement_.languages == languages;
-    if (up_to_date) return;
-    measurement_ = {.em = style.em, .presenting = style.presenting, .space = space, .languages = languages};
+    const Conditions conditions{.em = style.em,
+                                .text_scale = style.text_scale,
+                                .touch_size = style.touch_size,
+                                .presenting = style.presenting,
+                                .space = space,
+                                .languages = context.card_languages};
+    if (measurement_.conditions == conditions) return;
+    measurement_.conditions = conditions;
     const LessonCardPlan empty = layout_card(style, context, space.width, 0);
+    const float fraction_before_scrolling = height_fraction_before_scrolling(style);
     const auto max_body_height = [&](float fraction) {
         // On a phone, enlarged text needs a larger card.
-        if (style.touch_size > 0) {
-            fraction =
-                std::clamp(fraction * std::pow(style.text_scale, 3.0F), fraction, kMaxHeightFractionForLargeText);
-        }
-        return std::max(style.em * 2, space.height * (space.column ? 1 : fraction) - empty.height);
+        if (style.touch_size > 0)
+            fraction = std::min(fraction * std::pow(style.text_scale, 3.0F), fraction_before_scrolling);
+        return std::max(style.em * 2, std::floor(space.height * (space.column ? 1 : fraction) - empty.height));
     };
     // The size of the cluster may differ between the steps.
     const SymbolScope symbols(style, context.lesson->lesson().lesson.has_symbols ? raft::kMaxNodes : 0);
-    const auto bodies = all_bodies(context.lesson->lesson(), style.catalog, languages);
-    const bool has_log_table = focus_of(*context.lesson, context.world).layers.log_table;
+    const auto bodies = all_bodies(context.lesson->lesson(), style.catalog, context.card_languages);
     for (const TextSize& size : kTextSizes) {
         if (size.em < min_text_size(style)) break;
         measurement_.text_size = size.em;
@@ -436,39 +482,19 @@ void LessonCard::measure(const Style& style, const RunContent& context, const Ca
             measurement_.body_height =
                 std::max(measurement_.body_height, body_height(style, body, size.em, empty.text.width));
         }
-        const bool yields_to_logs = has_log_table && size.em > kNormalText;
-        float fraction = yields_to_logs ? kMaxHeightFractionBelowTable : size.max_height_fraction;
-        // On a projector, one long step must not make the text of all steps small.
-        if (style.presenting && size.em <= kLargeText) fraction = kMaxCardHeightFraction;
-        if (measurement_.body_height <= max_body_height(fraction)) return;
+        if (measurement_.body_height <= max_body_height(size.max_height_fraction)) return;
     }
-    measurement_.body_height =
-        std::round(std::min(measurement_.body_height, max_body_height(kMaxHeightFractionForLargeText)));
-}
-
-// Returns the largest text size at which this step fits in the space of the longest one. On a projector, all steps
-// have the size of the longest one, because a change of size distracts the class.
-float LessonCard::fitting_text_size(const Style& style, const CardBody& body, float width,
-                                    float reserved_height) const {
-    if (style.presenting) return measurement_.text_size;
-    for (const TextSize& size : kTextSizes) {
-        if (size.em <= measurement_.text_size) break;
-        if (body_height(style, body, size.em, width) + reserved_height <= measurement_.body_height) return size.em;
-    }
-    return measurement_.text_size;
+    measurement_.body_height = std::min(measurement_.body_height, max_body_height(fraction_before_scrolling));
 }
 
 LessonCardPlan LessonCard::plan(const Style& style, const RunContent& context, const CardSpace& space) {
     if (context.lesson->taken_over()) return layout_card(style, context, space.width, std::nullopt);
     measure(style, context, space);
-    const SymbolScope symbols = card_symbols(style, context);
     const float available_height = space.height - layout_card(style, context, space.width, 0).height;
     const float text_height =
         space.column ? std::max(measurement_.body_height, available_height) : measurement_.body_height;
     LessonCardPlan plan = layout_card(style, context, space.width, text_height);
-    const CardBody body = body_of(*context.lesson, style.catalog, context.card_languages);
-    const float reserved_height = reading_button_height(style, *context.lesson);
-    plan.text_size = text_size_of(style, body, fitting_text_size(style, body, plan.text.width, reserved_height));
+    plan.text_size = measurement_.text_size;
     return plan;
 }
 
@@ -502,14 +528,7 @@ void lesson_card(const Style& style, const RunContext& context, const LessonCard
         ImGui::SetCursorPos({plan.row.x, std::round(plan.row.center().y - ImGui::GetTextLineHeight() / 2)});
         chapter_row(style, context, dots_width);
     }
-    ImGui::SetCursorPos({plan.text.x, plan.text.y});
-    if (ImGui::BeginChild("###lesson_text", {plan.text.width, plan.text.height}, ImGuiChildFlags_NavFlattened)) {
-        const SymbolScope symbols = card_symbols(style, context);
-        draw_body(style, body_of(lesson, style.catalog, context.card_languages), plan.text_size, plan.text.width, focus,
-                  actions);
-        reading_button(style, lesson, actions);
-    }
-    ImGui::EndChild();
+    text_window(style, context, plan, focus, actions);
     ImGui::SetCursorPos({plan.row.x, plan.row.y});
     if (shows_progress) step_dots(style, context, {dots_width, row.height}, actions);
     lesson_buttons(style, context, plan.buttons, row, focus, actions);

@@ -20,7 +20,7 @@ struct LessonCardPlan {
     render::Rect text = {};
     render::Rect row = {}; // the row with the dots and the buttons
     LessonButtonsPlan buttons = {};
-    float text_size = 1; // for this step, relative to Style::em
+    float text_size = 1; // the same at every step; relative to Style::em
 };
 
 // The space available for the card. A strip below the stage uses only part of the height; a column beside the stage
@@ -33,22 +33,28 @@ struct CardSpace {
     friend bool operator==(const CardSpace&, const CardSpace&) = default;
 };
 
-// Measures the longest step and gives the strip the same height at every step, so that neither the stage nor the
-// buttons move.
+// Measures the longest step, and gives every step its text size and its height, so that neither the stage nor the
+// buttons move. An object serves one lesson.
 class LessonCard {
   public:
     LessonCardPlan plan(const Style& style, const RunContent& context, const CardSpace& space);
 
   private:
-    struct Measurement {
+    struct Conditions {
         float em = 0;
+        float text_scale = 0;
+        float touch_size = 0;
         bool presenting = false;
         CardSpace space;
         CardLanguages languages;
-        float text_size = 1;   // for the longest step
+
+        friend bool operator==(const Conditions&, const Conditions&) = default;
+    };
+    struct Measurement {
+        Conditions conditions;
+        float text_size = 1;   // relative to Style::em
         float body_height = 0; // of the longest step, in pixels
     };
-    float fitting_text_size(const Style& style, const CardBody& body, float width, float reserved_height) const;
     void measure(const Style& style, const RunContent& context, const CardSpace& space);
 
     Measurement measurement_;

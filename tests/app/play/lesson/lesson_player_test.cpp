@@ -248,8 +248,9 @@ TEST(LessonPlayer, shows_the_answer_to_a_skipped_question) {
         if (p.lesson.phase() == Phase::Finished && p.lesson.outcome()) {
             EXPECT_FALSE(p.lesson.outcome()->chosen);
             const auto body = app::body_of(p.lesson, app_tests::languages().get("en").catalog, {"en", {}});
-            EXPECT_TRUE(std::ranges::none_of(body.paragraphs, &app::CardParagraph::small))
-                << "the answer uses the normal text size";
+            for (const app::CardParagraph& paragraph : body.paragraphs)
+                EXPECT_EQ(paragraph.kind, app::CardParagraph::Kind::Text)
+                    << "the answer has no verdict, and the normal text size";
             ++answered;
         }
         ASSERT_FALSE(p.lesson.pending_choice());

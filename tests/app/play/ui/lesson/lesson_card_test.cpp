@@ -1,4 +1,5 @@
 // The walkthrough in the window, played with its keys and buttons.
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <imgui_internal.h>
@@ -214,6 +215,51 @@ TEST(LessonWindow, a_question_is_answered_by_a_button_or_on_the_stage) {
     }
 }
 
+// Answers the question in step 3 of "Why a log?", whose first choice is right, and plays the step to its end.
+void answer_about_applied_entries(Interface& ui, std::size_t choice) {
+    go_to(ui, "committed-and-applied");
+    ui.apply(app::ChooseAnswer{choice});
+    ui.apply(app::ContinueLesson{});
+}
+
+// Returns the colour of the topmost text on the card.
+ImU32 color_of_first_line() {
+    const ImVector<ImDrawVert>& vertices = app_tests::window_of("###lesson_text")->DrawList->VtxBuffer;
+    return std::ranges::min_element(vertices, {}, [](const ImDrawVert& vertex) { return vertex.pos.y; })->col;
+}
+
+TEST(LessonWindow, a_verdict_comes_first_and_has_its_colour) {
+    Interface ui({.scenario = {}, .lesson = "state-machines"});
+    const render::Theme& theme = ui.program().theme();
+    answer_about_applied_entries(ui, 0);
+    EXPECT_THAT(ui.run().lesson_text(), testing::StartsWith("**Correct. Your answer: It will be 0.** B applies"));
+    EXPECT_EQ(color_of_first_line(), app::to_u32(theme.leader_text));
+    answer_about_applied_entries(ui, 2);
+    EXPECT_THAT(ui.run().lesson_text(),
+                testing::StartsWith("**Not quite. Your answer: It will be 7. Correct answer: It will be 0.** B"));
+    EXPECT_EQ(color_of_first_line(), app::to_u32(theme.trouble_text));
+}
+
+TEST(LessonWindow, text_that_is_too_long_scrolls_and_a_new_text_begins_at_the_top) {
+    Interface ui(
+        {.scenario = {}, .settings = {.both_languages = true}, .size = {400, 420}, .lesson = "state-machines"});
+    answer_about_applied_entries(ui, 2);
+    EXPECT_EQ(ui.run().layout().lesson_card.value().plan.card.text_size, app::kNormal);
+    const ImGuiWindow& text = *app_tests::window_of("###lesson_text");
+    ASSERT_GT(text.ScrollMax.y, 0);
+    for (int presses = 0; presses < 20; ++presses)
+        ui.key(ImGuiKey_DownArrow);
+    EXPECT_EQ(text.Scroll.y, text.ScrollMax.y);
+    EXPECT_FALSE(ui.overlays().notice);
+    ui.key(ImGuiKey_UpArrow);
+    EXPECT_LT(text.Scroll.y, text.ScrollMax.y);
+    ASSERT_GT(text.Scroll.y, 0);
+
+    ui.key(ImGuiKey_Enter);
+    ASSERT_GT(text.ScrollMax.y, 0);
+    EXPECT_EQ(text.Scroll.y, 0);
+}
+
 TEST(LessonWindow, question_is_asked_again_after_going_back) {
     Interface ui({.scenario = {}, .settings = {}, .lesson = "vote-refused"});
     go_to(ui, "d-back");
@@ -395,6 +441,30 @@ TEST_P(EveryLessonInTheWindow, card_never_covers_highlighted_items) {
                     EXPECT_TRUE(memory.stage.area.contains(halo.center())) << lesson_of(ui).content().id;
                 }
             }
+        }
+    }
+}
+
+TEST_P(EveryLessonInTheWindow, keeps_one_large_text_size_on_a_laptop_without_scrolling) {
+    for (const char* language : tests::in_turn(std::array{"en", "zh"}, GetParam())) {
+        app_tests::Setup options = setup();
+        options.settings.language = language;
+        options.size = {1280, 720};
+        Interface ui(options);
+        const app::LessonCardPlan first = ui.run().layout().lesson_card.value().plan.card;
+        EXPECT_GE(first.text_size, render::kLargeText);
+        // A wrong answer has the longest verdict.
+        while (!lesson_of(ui).is_last_step() || lesson_of(ui).phase() != Phase::Finished) {
+            if (lesson_of(ui).is_asking()) {
+                ui.apply(app::ChooseAnswer{lesson_of(ui).compiled_step().question->correct == 0 ? 1U : 0U});
+            } else {
+                ui.apply(app::ContinueLesson{});
+            }
+            SCOPED_TRACE(lesson_of(ui).content().id + " in " + language);
+            const app::LessonCardPlan& card = ui.run().layout().lesson_card.value().plan.card;
+            ASSERT_EQ(card.text_size, first.text_size);
+            ASSERT_EQ(card.height, first.height);
+            ASSERT_EQ(app_tests::window_of("###lesson_text")->ScrollMax.y, 0);
         }
     }
 }
