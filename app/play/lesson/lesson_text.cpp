@@ -81,12 +81,11 @@ CardParagraph verdict_of(const QuestionContext& question, std::optional<std::siz
             Kind::WrongAnswer};
 }
 
-// Puts the verdict and the question's explanation before the text of the step.
+// The verdict comes first. The explanation comes last, because its author wrote it to follow the text of the step.
 void add_outcome(CardBody& body, const QuestionContext& question, std::optional<std::size_t> chosen,
                  const render::Catalog& catalog, const CardLanguages& languages) {
-    CardBody outcome{.paragraphs = {verdict_of(question, chosen, catalog, languages)}};
-    add_paragraphs(outcome, question.definition.explanation, languages);
-    body.paragraphs.insert(body.paragraphs.begin(), outcome.paragraphs.begin(), outcome.paragraphs.end());
+    body.paragraphs.insert(body.paragraphs.begin(), verdict_of(question, chosen, catalog, languages));
+    add_paragraphs(body, question.definition.explanation, languages);
 }
 
 void add_choice(CardBody& body, const QuestionContext& question, std::size_t chosen, const render::Catalog& catalog,

@@ -40,7 +40,7 @@ constexpr float kParagraphGap = 0.15F;
 
 // Relative to the size of the card's text.
 constexpr float kSecondaryTextScale = 0.84F;
-constexpr float kSignWidth = 1.25F;
+constexpr float kIconWidth = 1.25F;
 constexpr float kScrollStep = 1.5F; // about one line
 
 // Text sizes in descending order, each with the fraction of the window's height that the card may use. A lesson gets
@@ -72,13 +72,13 @@ float card_width(const Style& style, float window_width) {
 
 using ParagraphKind = CardParagraph::Kind;
 
-// A verdict's sign stands to the left of its lines. The text says the same, so a screen reader leaves it out.
-std::string_view sign_of(ParagraphKind kind) {
+// A verdict's icon stands to the left of its lines. The text says the same, so a screen reader leaves it out.
+std::string_view verdict_icon(ParagraphKind kind) {
     if (kind == ParagraphKind::RightAnswer) return "✓";
     return kind == ParagraphKind::WrongAnswer ? "✗" : "";
 }
 
-render::Color color_of(ParagraphKind kind, const render::Theme& theme) {
+render::Color paragraph_color(ParagraphKind kind, const render::Theme& theme) {
     switch (kind) {
         case ParagraphKind::RightAnswer: return theme.leader_text;
         case ParagraphKind::WrongAnswer: return theme.trouble_text;
@@ -91,7 +91,7 @@ render::Color color_of(ParagraphKind kind, const render::Theme& theme) {
 
 // `size` is relative to Style::em, here and below.
 float indent_of(const Style& style, const CardParagraph& paragraph, float size) {
-    return sign_of(paragraph.kind).empty() ? 0 : std::round(style.em * size * kSignWidth);
+    return verdict_icon(paragraph.kind).empty() ? 0 : std::round(style.em * size * kIconWidth);
 }
 
 render::Paragraph layout_card_paragraph(const Style& style, const CardParagraph& paragraph, float size, float width) {
@@ -405,11 +405,11 @@ void draw_body(const Style& style, const CardBody& body, float size, float width
     for (const CardParagraph& paragraph : body.paragraphs) {
         if (y > corner.y) y += style.em * kParagraphGap;
         const render::Paragraph lines = layout_card_paragraph(style, paragraph, size, width);
-        const render::Color color = color_of(paragraph.kind, style.theme);
-        if (const std::string_view sign = sign_of(paragraph.kind); !sign.empty()) {
+        const render::Color color = paragraph_color(paragraph.kind, style.theme);
+        if (const std::string_view icon = verdict_icon(paragraph.kind); !icon.empty()) {
             const TextStyle text_style(style, size, render::Weight::SemiBold);
             const float top = std::round(y + (lines.pitch - ImGui::GetTextLineHeight()) / 2);
-            ImGui::GetWindowDrawList()->AddText({corner.x, top}, to_u32(color), sign.data(), sign.data() + sign.size());
+            ImGui::GetWindowDrawList()->AddText({corner.x, top}, to_u32(color), icon.data(), icon.data() + icon.size());
         }
         const ImVec2 start{corner.x + indent_of(style, paragraph, size), y};
         draw_paragraph(style, paragraph.text, lines, start, color);
@@ -430,7 +430,7 @@ void text_window(const Style& style, const RunContext& context, const LessonCard
     const CardBody body = body_of(*context.lesson, style.catalog, context.card_languages);
     // A new text is shown from its beginning, which is where a verdict is.
     const auto text_id = static_cast<int>(ImGui::GetID(body.paragraphs.empty() ? "" : body.paragraphs[0].text.c_str()));
-    if (std::exchange(*ImGui::GetStateStorage()->GetIntRef(ImGui::GetID("shown_text")), text_id) != text_id)
+    if (std::exchange(*ImGui::GetStateStorage()->GetIntRef(ImGui::GetID("current_text")), text_id) != text_id)
         ImGui::SetNextWindowScroll({0, 0});
     ImGui::SetCursorPos({plan.text.x, plan.text.y});
     const ImVec2 size{plan.text.width + std::round(style.em), plan.text.height};

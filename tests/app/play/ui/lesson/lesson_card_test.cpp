@@ -4,6 +4,7 @@
 
 #include <imgui_internal.h>
 #include <fstream>
+#include <set>
 
 #include "app/play/lesson/lesson_focus.h"
 #include "raft/history/replay.h"
@@ -222,22 +223,35 @@ void answer_about_applied_entries(Interface& ui, std::size_t choice) {
     ui.apply(app::ContinueLesson{});
 }
 
-// Returns the colour of the topmost text on the card.
-ImU32 color_of_first_line() {
+// Expects the card to begin with this icon and a line in the same colour.
+void expect_verdict(ImWchar icon, render::Color color) {
     const ImVector<ImDrawVert>& vertices = app_tests::window_of("###lesson_text")->DrawList->VtxBuffer;
-    return std::ranges::min_element(vertices, {}, [](const ImDrawVert& vertex) { return vertex.pos.y; })->col;
+    constexpr int kVerticesPerGlyph = 4;
+    ASSERT_GT(vertices.size(), kVerticesPerGlyph);
+    EXPECT_EQ(vertices[0].col, app::to_u32(color));
+    EXPECT_EQ(vertices[kVerticesPerGlyph].col, app::to_u32(color));
+    // The first glyph is identified by its place in the fonts' texture.
+    ImFontAtlasBuilder& atlas = *ImGui::GetIO().Fonts->Builder;
+    std::set<unsigned> characters;
+    for (int i = 0; i < atlas.BakedPool.Size; ++i) {
+        for (const ImFontGlyph& glyph : atlas.BakedPool[i].Glyphs) {
+            if (glyph.U0 == vertices[0].uv.x && glyph.V0 == vertices[0].uv.y) characters.insert(glyph.Codepoint);
+        }
+    }
+    EXPECT_THAT(characters, testing::ElementsAre(icon));
 }
 
-TEST(LessonWindow, a_verdict_comes_first_and_has_its_colour) {
+TEST(LessonWindow, a_verdict_comes_first_with_its_icon_and_colour) {
     Interface ui({.scenario = {}, .lesson = "state-machines"});
     const render::Theme& theme = ui.program().theme();
     answer_about_applied_entries(ui, 0);
-    EXPECT_THAT(ui.run().lesson_text(), testing::StartsWith("**Correct. Your answer: It will be 0.** B applies"));
-    EXPECT_EQ(color_of_first_line(), app::to_u32(theme.leader_text));
+    EXPECT_THAT(ui.run().lesson_text(), testing::StartsWith("**Correct. Your answer: It will be 0.** Both entries"));
+    EXPECT_THAT(ui.run().lesson_text(), testing::EndsWith("because it cannot undo a command. "));
+    expect_verdict(u'✓', theme.leader_text);
     answer_about_applied_entries(ui, 2);
     EXPECT_THAT(ui.run().lesson_text(),
-                testing::StartsWith("**Not quite. Your answer: It will be 7. Correct answer: It will be 0.** B"));
-    EXPECT_EQ(color_of_first_line(), app::to_u32(theme.trouble_text));
+                testing::StartsWith("**Not quite. Your answer: It will be 7. Correct answer: It will be 0.**"));
+    expect_verdict(u'✗', theme.trouble_text);
 }
 
 TEST(LessonWindow, text_that_is_too_long_scrolls_and_a_new_text_begins_at_the_top) {
