@@ -19,7 +19,7 @@ namespace app {
 
 class Screen;
 
-// The base of actions that a screen or a feature handles one by one.
+// The base of actions that their handler takes one by one, instead of visiting a group.
 struct ScreenAction {};
 
 // Only these types convert to Action. A group of actions that one handler visits is a variant instead, and its header

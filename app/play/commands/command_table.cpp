@@ -53,7 +53,7 @@ Outcome lesson_back(const CommandState& state) {
 
 // Returns whether "next" and "back" only step through a run, rather than through a lesson, a page or a lecture.
 bool steps_freely(const CommandState& state) {
-    if (state.lesson != nullptr) return state.lesson->taken_over();
+    if (state.lesson != nullptr) return state.policy().controls_time;
     return !state.is_on_page && !state.is_in_lecture;
 }
 

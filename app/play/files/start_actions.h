@@ -1,12 +1,13 @@
-// The actions of Play with which the program starts. Links use most of them too.
+// The actions of Play with which the program starts. Links use most of them too. The program
+// includes no other actions of Play, so this header also passes on two that are defined elsewhere.
 #pragma once
 
 #include <memory>
 #include <string>
 
 #include "app/play/files/open_document.h"
-#include "app/play/lesson/lesson_actions.h"
-#include "app/play/session/view_actions.h"
+#include "app/play/lesson/lesson_actions.h" // for GoToStep
+#include "app/play/session/view_actions.h"  // for AskWhyNot
 
 namespace app {
 

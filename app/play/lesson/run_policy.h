@@ -1,5 +1,5 @@
 // What the user may do with a run, and what the window shows of it. A lesson that is in control takes over most of
-// that. This is the only place that decides it; other code asks for the one answer that it needs.
+// that. The rest of the window asks for the one answer that it needs, and not for the state of the lesson.
 #pragma once
 
 #include "app/play/lesson/lesson_player.h"

@@ -262,7 +262,7 @@ ScreenLayout draw_run(const Style& style, const RunContext& context, const RunLa
     if (memory.value.rect.width <= 0) memory.value = {};
     const NoticePlacement notice =
         place_notice(style, context, layout.notice, layout.stage.rect, memory.stage, memory.stage_corner);
-    memory.makes_way_for_notice = notice.needs_margin;
+    memory.needs_notice_margin = notice.needs_margin;
     return {notice.area, painter.focus_request == Region::TopBar, layout.notice};
 }
 

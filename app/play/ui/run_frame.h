@@ -32,7 +32,7 @@ struct FrameMemory {
     render::Scene stage;                  // as last painted, laid out at the origin
     render::Point stage_corner;           // the screen position of `stage`
     std::optional<Region> focused_region; // the region that has the keyboard focus
-    bool makes_way_for_notice = false;    // see NoticePlacement
+    bool needs_notice_margin = false;     // see NoticePlacement
 
     // Returns whether the user is drawing a line on the stage, or dragging the value.
     bool is_dragging() const { return gesture.active() || value.is_dragged; }

@@ -65,7 +65,7 @@ float reserved_notice_height(const Style& style, const RunContent& context) {
 }
 
 float notice_margin(const Style& style, const RunContent& context, const NoticeContent& notice, render::Rect stage) {
-    if (!context.makes_way_for_notice) return 0;
+    if (!context.needs_notice_margin) return 0;
     const std::optional<NoticePlan> plan = plan_notice(style, notice, stage.width, context.window.size);
     if (!plan) return 0;
     const render::Rect card = notice_bounds(style, *plan, usual_notice_area(style, context, stage));
@@ -78,7 +78,7 @@ NoticePlacement place_notice(const Style& style, const RunContent& context, cons
     const render::Rect usual_area = usual_notice_area(style, context, stage);
     const std::optional<NoticePlan> usual_plan = plan_notice(style, notice, stage.width, context.window.size);
     if (!usual_plan) return {usual_area};
-    if (context.makes_way_for_notice) return {usual_area, /*needs_margin=*/true};
+    if (context.needs_notice_margin) return {usual_area, /*needs_margin=*/true};
 
     // In a comparison, the scene is that of the current branch, below its title.
     const float top = notice_covers_bar(style, context.window.size) ? 0 : corner.y;

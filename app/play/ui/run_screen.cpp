@@ -102,6 +102,7 @@ std::optional<FileProblem> RunScreen::leave() {
     kept_view_ = static_cast<const RunView&>(view_state_);
     kept_range_ = {view_state_.visible_from, view_state_.visible_to};
     memory_.gesture = {};
+    memory_.value = {};
     return document_.policy().is_users_run ? play_state(workspace()).autosave.close(document_.session()) : std::nullopt;
 }
 
@@ -179,7 +180,7 @@ std::string_view RunScreen::scenario_hint() const {
 }
 
 std::string RunScreen::spoken_text() const {
-    if (!document_.policy().has_captions)
+    if (lesson() != nullptr && !document_.policy().has_captions)
         return spoken_lesson(*lesson(), document_.session().world(), catalog(), lesson_languages());
     if (data_.events == nullptr) return {}; // before the first frame
     const Session& session = document_.session();
@@ -316,8 +317,8 @@ void RunScreen::update_panel_data(const render::Catalog& texts) {
         data_.comparison = &compare_in_lesson(data_cache_.comparison, session, *lesson(), settings().language);
     }
     if (view_state_.shows_variables) {
-        const sim::Time start =
-            document_.policy().controls_time ? session.start_of_last_step() : lesson()->compiled_step().start;
+        const bool is_step_of_lesson = lesson() != nullptr && !document_.policy().controls_time;
+        const sim::Time start = is_step_of_lesson ? lesson()->compiled_step().start : session.start_of_last_step();
         data_.variables_before_step = data_cache_.variables.at(session, std::min(start, session.now()));
     }
     update_message_card(texts);
@@ -379,7 +380,7 @@ RunContent RunScreen::content(const WindowContext& window) const {
             .seconds_to_answer = lesson() == nullptr ? std::numeric_limits<double>::infinity()
                                                      : lesson()->seconds_to_answer(lesson_options()),
             .has_second_round = memory_.hands_dialog.has_second_round(),
-            .makes_way_for_notice = memory_.makes_way_for_notice};
+            .needs_notice_margin = memory_.needs_notice_margin};
 }
 
 ScreenLayout RunScreen::draw(const Style& style, const WindowContext& window, Actions& actions) {
@@ -478,6 +479,8 @@ bool RunScreen::apply(const Action& action, Actions& consequences) {
         const bool has_step =
             action.is<NextInLecture>() ? show_next_step(consequences) : show_previous_step(consequences);
         if (!has_step) consequences.emplace_back(GoBack{});
+    } else if (action.is<SwitchRoundOfHands>()) {
+        memory_.hands_dialog.switch_round();
     } else if (action.is<ContinueLesson>() && overlays_.dialog == PlayDialog::ShowOfHands) {
         consequences = memory_.hands_dialog.reveal();
     } else if (const auto lesson_action = action.as<LessonAction>()) {

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "app/framework/overlays.h"
 #include "app/framework/text/languages.h"
 #include "app/framework/ui/dialog_window.h"
 #include "app/framework/ui/rich_text.h"

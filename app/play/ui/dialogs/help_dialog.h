@@ -5,7 +5,6 @@
 
 #include "app/framework/action.h"
 #include "app/framework/lesson_library.h"
-#include "app/framework/overlays.h"
 #include "app/framework/ui/style.h"
 
 namespace app {

@@ -52,7 +52,7 @@ class PlayService final : public Service {
   private:
     Document& document() const { return play_.run->document(); }
     // Returns null on a page.
-    const RunScreen* shown_run() const { return top_ == play_.run.get() ? play_.run.get() : nullptr; }
+    const RunScreen* visible_run() const { return top_ == play_.run.get() ? play_.run.get() : nullptr; }
     CommandState command_state(const WindowContext& window) const;
 
     // These return the consequences of the action.
@@ -87,7 +87,7 @@ void PlayService::show_screen(const std::shared_ptr<Screen>& top, bool is_lectur
 }
 
 CommandState PlayService::command_state(const WindowContext& window) const {
-    const RunScreen* run = shown_run();
+    const RunScreen* run = visible_run();
     CommandState state{.session = document().session(),
                        .world = document().session().world(),
                        .view_state = play_.view_state,
@@ -146,7 +146,7 @@ Actions PlayService::handle(const Style& style, const FileAction& action) {
             [&](const OpenFile& file) { return open_dropped(workspace_, {file.path}); },
             [&](const OpenLesson& file) { return open_path(workspace_, file.path, file.chapter); },
             [&](const OpenDropped& files) { return open_dropped(workspace_, files.paths); },
-            [&](const OpenLink& link) { return follow_link(workspace_, link.text, shown_run()); },
+            [&](const OpenLink& link) { return follow_link(workspace_, link.text, visible_run()); },
             [&](const OpenPastedText& pasted) { return open_pasted_text(workspace_, pasted.text); },
             [&](Paste) { return open_clipboard(workspace_); },
             [&](Save) { return save_run(workspace_); },
@@ -176,7 +176,8 @@ Actions PlayService::handle(const Style& style, const RunAction& action) {
                    [&](const RecordFilm& film) { film_.start(style, film); },
                    [&](StopFilm) { film_.stop(); },
                    [&](ReadLesson) {
-                       if (shown_run() != nullptr && shown_run()->lesson() != nullptr) next = read_lesson(workspace_);
+                       if (visible_run() != nullptr && visible_run()->lesson() != nullptr)
+                           next = read_lesson(workspace_);
                    },
                },
                action);

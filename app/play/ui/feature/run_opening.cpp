@@ -210,15 +210,15 @@ Actions open_pasted_text(const Workspace& workspace, std::string_view text) {
     return error_actions("error.paste", problem_line("", *problem));
 }
 
-Actions follow_link(const Workspace& workspace, std::string_view text, const RunScreen* shown_run) {
+Actions follow_link(const Workspace& workspace, std::string_view text, const RunScreen* visible_run) {
     auto result = open_link(text, workspace.assets, workspace.languages, workspace.features);
     if (const auto* problem = std::get_if<file::Problem>(&result))
         return error_actions("error.link", problem_line("", *problem));
     auto& opened = std::get<OpenedShareLink>(result);
     Actions actions{OverrideSettings{{}, [link = opened.link](Settings& settings) { apply_link(link, settings); }}};
     // If the lesson is already open, go to the step without reopening it, which keeps its answers.
-    const bool is_open = shown_run != nullptr && shown_run->lesson() != nullptr && !opened.path.empty() &&
-                         shown_run->document().origin().file == opened.path;
+    const bool is_open = visible_run != nullptr && visible_run->lesson() != nullptr && !opened.path.empty() &&
+                         visible_run->document().origin().file == opened.path;
     if (!opened.link.page.empty()) {
         actions.emplace_back(ShowPage{opened.link.page});
     } else if (!is_open) {

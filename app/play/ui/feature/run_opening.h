@@ -20,8 +20,8 @@ Actions open_path(const Workspace& workspace, const std::string& path, std::opti
 Actions open_dropped(const Workspace& workspace, const std::vector<std::string>& paths);
 Actions open_clipboard(const Workspace& workspace);
 Actions open_pasted_text(const Workspace& workspace, std::string_view text);
-// `shown_run` is null on a page.
-Actions follow_link(const Workspace& workspace, std::string_view text, const RunScreen* shown_run);
+// `visible_run` is null on a page.
+Actions follow_link(const Workspace& workspace, std::string_view text, const RunScreen* visible_run);
 // `opened` must not be a problem. `path` is empty for a text.
 Actions show_opened(const Workspace& workspace, OpenedFile opened, const std::string& path,
                     std::optional<std::size_t> chapter);

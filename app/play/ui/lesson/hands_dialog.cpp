@@ -94,6 +94,11 @@ void HandsDialog::count_for(const lesson::Step& step) {
     has_second_round_ = false;
 }
 
+void HandsDialog::switch_round() {
+    has_second_round_ = !has_second_round_;
+    has_round_changed_ = true;
+}
+
 HandsDialog::Plan HandsDialog::plan(const Style& style, const RunContent& context, const CardSpace& space,
                                     const LessonCardPlan& card) {
     const CardBody body = body_of(*context.lesson, style.catalog, context.card_languages);
@@ -165,8 +170,9 @@ void HandsDialog::show(const Style& style, const RunContext& context, const Plan
     ImGui::EndChild();
     ImGui::SetCursorPos({left, buttons_top});
     const std::string_view other_round = has_second_round_ ? "hands.first_round" : "hands.second_round";
-    has_round_changed_ = ImGui::Button(style.imgui_label(other_round, "other_round").c_str());
-    if (has_round_changed_) has_second_round_ = !has_second_round_;
+    has_round_changed_ = false;
+    if (ImGui::Button(style.imgui_label(other_round, "other_round").c_str()))
+        actions.emplace_back(SwitchRoundOfHands{});
     ImGui::SameLine();
     if (primary_button(style, style.imgui_label("hands.reveal", "accept").c_str()))
         std::ranges::move(reveal(), std::back_inserter(actions));

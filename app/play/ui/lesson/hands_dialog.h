@@ -13,6 +13,8 @@
 
 namespace app {
 
+struct SwitchRoundOfHands : ScreenAction {}; // Opens the second round, or returns to the first.
+
 class HandsDialog {
   public:
     struct Plan {
@@ -30,6 +32,7 @@ class HandsDialog {
 
     // Call before each frame in which the dialog is open. The counts stay until this is another step's question.
     void count_for(const lesson::Step& step);
+    void switch_round();
     bool has_second_round() const { return has_second_round_; }
 
     // The lesson must be asking. The question has the size and the width that it has in the `card`.

@@ -36,7 +36,7 @@ struct RunContent {
     CardLanguages card_languages;         // of the lesson
     double seconds_to_answer = 0;         // until an unanswered question is skipped; infinity if it never is
     bool has_second_round = false;        // of the show of hands
-    bool makes_way_for_notice = false;    // see NoticePlacement
+    bool needs_notice_margin = false;     // see NoticePlacement
 };
 
 struct RunContext : RunContent {
