@@ -116,6 +116,11 @@ render::PaintFonts load_fonts() {
     return loaded;
 }
 
+ImVec2 frame_padding(float em, float touch_size) {
+    const float touch_padding = std::ceil((touch_size - fonts::imgui_size(em) * kSmall) / 2);
+    return {std::round(em * 0.75F), std::max(std::round(em * 0.36F), touch_padding)};
+}
+
 void set_style(const render::Theme& theme, float em, float touch_size) {
     ImGuiStyle imgui;
     imgui.FontSizeBase = fonts::imgui_size(em);
@@ -125,8 +130,7 @@ void set_style(const render::Theme& theme, float em, float touch_size) {
     imgui.ChildBorderSize = 0;
     imgui.PopupRounding = std::round(em * 0.6F);
     imgui.PopupBorderSize = 1;
-    const float touch_padding = std::ceil((touch_size - imgui.FontSizeBase * kSmall) / 2);
-    imgui.FramePadding = {std::round(em * 0.75F), std::max(std::round(em * 0.36F), touch_padding)};
+    imgui.FramePadding = frame_padding(em, touch_size);
     imgui.FrameRounding = std::round(em * 0.5F);
     imgui.FrameBorderSize = 0;
     imgui.ItemSpacing = {std::round(em * 0.55F), std::round(em * 0.45F)};

@@ -67,6 +67,8 @@ render::PaintFonts load_fonts();
 
 // Sets the colors and sizes of ImGui's own widgets. `touch_size` is as in Style.
 void set_style(const render::Theme& theme, float em, float touch_size);
+// Returns the padding of buttons and fields that set_style() sets.
+ImVec2 frame_padding(float em, float touch_size);
 
 // The settings from which em_for() computes the font size of ordinary text. Larger windows have larger text.
 struct TextSizeSettings {

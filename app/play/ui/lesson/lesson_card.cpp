@@ -5,6 +5,7 @@
 #include <cmath>
 #include <numbers>
 #include <optional>
+#include <span>
 #include <utility>
 
 #include "app/framework/text/languages.h"
@@ -17,6 +18,7 @@
 #include "app/play/session/run_actions.h"
 #include "render/scene/sentence.h"
 #include "render/scene/text_layout.h"
+#include "third_party/fonts/font_metrics.h"
 #include "third_party/imgui/outlines.h"
 
 namespace app {
@@ -36,33 +38,30 @@ constexpr float kMarginTop = 0.35F; // space between the stage and the card
 constexpr float kMarginBottom = 0.85F;
 constexpr float kMinChapterWidth = 10;
 constexpr float kRowGap = 0.7F;
-constexpr float kParagraphGap = 0.15F;
+constexpr float kParagraphGap = 0.3F;
+constexpr float kTranslationGap = 0.15F;
 
 // Relative to the size of the card's text.
 constexpr float kSecondaryTextScale = 0.84F;
 constexpr float kIconWidth = 1.25F;
 constexpr float kScrollStep = 1.5F; // about one line
 
-// Text sizes in descending order, each with the fraction of the window's height that the card may use. A lesson gets
-// the largest size at which its longest step fits. If none does, it gets the smallest, and long steps scroll.
+// Text sizes in descending order, each with the fraction of the window's height that the card may use for it.
 struct TextSize {
     float em;
     float max_height_fraction;
+    float on_projector; // there, one long step must not make the text of all steps small
 };
-constexpr float kMaxCardHeightFraction = 0.4F;
-constexpr std::array kTextSizes{TextSize{kHugeText, 0.24F},   TextSize{1.4F, 0.27F},
-                                TextSize{kLargeText, 0.36F},  TextSize{1.1F, 0.36F},
-                                TextSize{kNormalText, 0.36F}, TextSize{kSmallText, kMaxCardHeightFraction}};
+constexpr std::array kTextSizes{TextSize{kHugeText, 0.24F, 0.24F}, TextSize{1.4F, 0.27F, 0.27F},
+                                TextSize{kLargeText, 0.36F, 0.38F}, TextSize{1.1F, 0.36F, 0.38F}};
 
-// Only text that the user has enlarged may be smaller than the window's normal text.
-float min_text_size(const Style& style) {
-    return style.text_scale > 1 && !style.presenting ? kSmallText : kNormalText;
-}
-
-// Returns the fraction of the window's height that the card takes before its text scrolls. A few lines of large text,
-// or of a phone's narrow text, need more of it.
-float height_fraction_before_scrolling(const Style& style) {
-    return style.presenting || style.touch_size > 0 || style.text_scale > 1 ? 0.5F : kMaxCardHeightFraction;
+// Returns the fraction of the window's height that the card takes before its text scrolls. A window that holds only a
+// few lines of the text must give more.
+float height_fraction_before_scrolling(const Style& style, float window_height) {
+    constexpr float kMinHeight = 45; // em
+    const bool has_few_lines =
+        style.presenting || style.touch_size > 0 || style.text_scale > 1 || window_height < kMinHeight * style.em;
+    return has_few_lines ? 0.5F : 0.4F;
 }
 
 float card_width(const Style& style, float window_width) {
@@ -87,6 +86,10 @@ render::Color paragraph_color(ParagraphKind kind, const render::Theme& theme) {
         case ParagraphKind::PendingAnswer: break;
     }
     return theme.text;
+}
+
+float gap_before(const Style& style, const CardParagraph& paragraph) {
+    return style.em * (paragraph.kind == ParagraphKind::Translation ? kTranslationGap : kParagraphGap);
 }
 
 // `size` is relative to Style::em, here and below.
@@ -177,10 +180,48 @@ LessonCardPlan layout_card(const Style& style, const RunContent& context, float 
 float body_height(const Style& style, const CardBody& body, float size, float width) {
     float height = 0;
     for (const CardParagraph& paragraph : body.paragraphs) {
-        if (height > 0) height += style.em * kParagraphGap;
+        if (height > 0) height += gap_before(style, paragraph);
         height += layout_card_paragraph(style, paragraph, size, width).height();
     }
     return std::ceil(height + layout_choices(style, body, size, width).height);
+}
+
+float longest_body_height(const Style& style, std::span<const CardBody> bodies, float size, float width) {
+    float longest = 0;
+    for (const CardBody& body : bodies)
+        longest = std::max(longest, body_height(style, body, size, width));
+    return longest;
+}
+
+// Returns the largest text size at which every step fits, or else the normal size.
+float fitting_text_size(const Style& style, const RunContent& context, std::span<const CardBody> bodies,
+                        const CardSpace& space) {
+    const LessonCardPlan empty = layout_card(style, context, space.width, 0);
+    for (const TextSize& size : kTextSizes) {
+        const float fraction = style.presenting ? size.on_projector : size.max_height_fraction;
+        const float max_height = space.height * (space.column ? 1 : fraction) - empty.height;
+        const auto fits = [&](const CardBody& body) {
+            return body_height(style, body, size.em, empty.text.width) <= max_height;
+        };
+        if (std::ranges::all_of(bodies, fits)) return size.em;
+    }
+    return kNormalText;
+}
+
+// If enlarged text were fitted into the card, a larger setting could give it a smaller size. So it begins with the size
+// that fits at 100 %. From there it grows more slowly than other text, because it is larger already.
+float lesson_text_size(const Style& style, const RunContent& context, std::span<const CardBody> bodies,
+                       const CardSpace& space) {
+    const float scale = style.presenting ? 1 : style.text_scale;
+    Style usual = style;
+    usual.em = fonts::crisp_em(style.em / scale);
+    const TextStyle text_style(usual, kNormal);
+    ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, frame_padding(usual.em, usual.touch_size));
+    const float usual_size = fitting_text_size(usual, context, bodies, space);
+    ImGui::PopStyleVar();
+    constexpr float kGrowthExponent = 0.4F; // 200 % make the text a third larger
+    const float size = usual_size * std::pow(scale, kGrowthExponent) / scale;
+    return std::max(size, style.touch_size > 0 ? kNormalText : kSmallText);
 }
 
 // Draws a ring that shows how much of the step has been played.
@@ -403,7 +444,7 @@ void draw_body(const Style& style, const CardBody& body, float size, float width
     float y = corner.y;
     int links = 0;
     for (const CardParagraph& paragraph : body.paragraphs) {
-        if (y > corner.y) y += style.em * kParagraphGap;
+        if (y > corner.y) y += gap_before(style, paragraph);
         const render::Paragraph lines = layout_card_paragraph(style, paragraph, size, width);
         const render::Color color = paragraph_color(paragraph.kind, style.theme);
         if (const std::string_view icon = verdict_icon(paragraph.kind); !icon.empty()) {
@@ -463,28 +504,16 @@ void LessonCard::measure(const Style& style, const RunContent& context, const Ca
                                 .languages = context.card_languages};
     if (measurement_.conditions == conditions) return;
     measurement_.conditions = conditions;
-    const LessonCardPlan empty = layout_card(style, context, space.width, 0);
-    const float fraction_before_scrolling = height_fraction_before_scrolling(style);
-    const auto max_body_height = [&](float fraction) {
-        // On a phone, enlarged text needs a larger card.
-        if (style.touch_size > 0)
-            fraction = std::min(fraction * std::pow(style.text_scale, 3.0F), fraction_before_scrolling);
-        return std::max(style.em * 2, std::floor(space.height * (space.column ? 1 : fraction) - empty.height));
-    };
     // The size of the cluster may differ between the steps.
     const SymbolScope symbols(style, context.lesson->lesson().lesson.has_symbols ? raft::kMaxNodes : 0);
     const auto bodies = all_bodies(context.lesson->lesson(), style.catalog, context.card_languages);
-    for (const TextSize& size : kTextSizes) {
-        if (size.em < min_text_size(style)) break;
-        measurement_.text_size = size.em;
-        measurement_.body_height = 0;
-        for (const CardBody& body : bodies) {
-            measurement_.body_height =
-                std::max(measurement_.body_height, body_height(style, body, size.em, empty.text.width));
-        }
-        if (measurement_.body_height <= max_body_height(size.max_height_fraction)) return;
-    }
-    measurement_.body_height = std::min(measurement_.body_height, max_body_height(fraction_before_scrolling));
+    measurement_.text_size = lesson_text_size(style, context, bodies, space);
+
+    const LessonCardPlan empty = layout_card(style, context, space.width, 0);
+    const float fraction = space.column ? 1 : height_fraction_before_scrolling(style, space.height);
+    const float max_height = std::max(style.em * 2, std::floor(space.height * fraction - empty.height));
+    measurement_.body_height =
+        std::min(longest_body_height(style, bodies, measurement_.text_size, empty.text.width), max_height);
 }
 
 LessonCardPlan LessonCard::plan(const Style& style, const RunContent& context, const CardSpace& space) {

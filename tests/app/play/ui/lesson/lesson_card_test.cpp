@@ -256,7 +256,7 @@ TEST(LessonWindow, a_verdict_comes_first_with_its_icon_and_colour) {
 
 TEST(LessonWindow, text_that_is_too_long_scrolls_and_a_new_text_begins_at_the_top) {
     Interface ui(
-        {.scenario = {}, .settings = {.both_languages = true}, .size = {400, 420}, .lesson = "state-machines"});
+        {.scenario = {}, .settings = {.both_languages = true}, .size = {360, 320}, .lesson = "state-machines"});
     answer_about_applied_entries(ui, 2);
     EXPECT_EQ(ui.run().layout().lesson_card.value().plan.card.text_size, app::kNormal);
     const ImGuiWindow& text = *app_tests::window_of("###lesson_text");
@@ -480,6 +480,23 @@ TEST_P(EveryLessonInTheWindow, keeps_one_large_text_size_on_a_laptop_without_scr
             ASSERT_EQ(card.height, first.height);
             ASSERT_EQ(app_tests::window_of("###lesson_text")->ScrollMax.y, 0);
         }
+    }
+}
+
+TEST_P(EveryLessonInTheWindow, a_larger_text_setting_never_shrinks_the_text) {
+    for (const ImVec2 size : tests::in_turn(std::array{ImVec2{1280, 720}, ImVec2{1600, 1000}}, GetParam())) {
+        app_tests::Setup options = setup();
+        options.size = size;
+        Interface ui(options);
+        const auto pixels = [&ui] {
+            return ui.run().layout().lesson_card.value().plan.card.text_size * ImGui::GetStyle().FontSizeBase;
+        };
+        const float usual = pixels();
+        for (float before = usual; ui.program().settings().text_percent < 200; before = pixels()) {
+            ui.apply(app::TextLarger{});
+            EXPECT_GE(pixels(), before) << ui.program().settings().text_percent << " % at " << size.x;
+        }
+        EXPECT_GT(pixels(), 1.25F * usual);
     }
 }
 
