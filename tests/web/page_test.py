@@ -266,7 +266,8 @@ def a_new_reader_reads_the_first_step_while_the_program_loads(page):
         page.browser.execute_cdp_cmd("Network.emulateNetworkConditions", {
             "offline": False, "latency": 0, "downloadThroughput": bytes_per_second, "uploadThroughput": -1})
 
-    bar_ground_node_card = [(300, 5), (20, 300), (196, 300), (370, 560)]
+    # The four points in the middle are just inside and outside the node's lower and right edges.
+    bar_ground_node_card = [(300, 5), (20, 300), (165, 300), (165, 314), (230, 235), (244, 235), (370, 560)]
     page.ask("localStorage.clear()")
     page.browser.execute_cdp_cmd("Network.enable", {})
     arrives(60_000)

@@ -476,9 +476,8 @@ void text_window(const Style& style, const RunContext& context, const LessonCard
     ImGui::SetCursorPos({plan.text.x, plan.text.y});
     const ImVec2 size{plan.text.width + std::round(style.em), plan.text.height};
     if (ImGui::BeginChild("###lesson_text", size, ImGuiChildFlags_NavFlattened)) {
-        if (const int lines = context.requests.lesson_card_lines; lines != 0)
-            ImGui::SetScrollY(ImGui::GetScrollY() +
-                              static_cast<float>(lines) * kScrollStep * plan.text_size * style.em);
+        const auto lines = static_cast<float>(context.requests.lesson_card_lines);
+        if (lines != 0) ImGui::SetScrollY(ImGui::GetScrollY() + lines * kScrollStep * plan.text_size * style.em);
         const SymbolScope symbols = card_symbols(style, context);
         draw_body(style, body, plan.text_size, plan.text.width, focus, actions);
         reading_button(style, *context.lesson, actions);
