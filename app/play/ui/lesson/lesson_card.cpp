@@ -50,10 +50,9 @@ constexpr float kScrollStep = 1.5F; // about one line
 struct TextSize {
     float em;
     float max_height_fraction;
-    float on_projector; // there, one long step must not make the text of all steps small
 };
-constexpr std::array kTextSizes{TextSize{kHugeText, 0.24F, 0.24F}, TextSize{1.4F, 0.27F, 0.27F},
-                                TextSize{kLargeText, 0.36F, 0.38F}, TextSize{1.1F, 0.36F, 0.38F}};
+constexpr std::array kTextSizes{TextSize{kHugeText, 0.24F}, TextSize{1.4F, 0.27F}, TextSize{kLargeText, 0.36F},
+                                TextSize{1.1F, 0.36F}};
 
 // Returns the fraction of the window's height that the card takes before its text scrolls. A window that holds only a
 // few lines of the text must give more.
@@ -198,8 +197,7 @@ float fitting_text_size(const Style& style, const RunContent& context, std::span
                         const CardSpace& space) {
     const LessonCardPlan empty = layout_card(style, context, space.width, 0);
     for (const TextSize& size : kTextSizes) {
-        const float fraction = style.presenting ? size.on_projector : size.max_height_fraction;
-        const float max_height = space.height * (space.column ? 1 : fraction) - empty.height;
+        const float max_height = space.height * (space.column ? 1 : size.max_height_fraction) - empty.height;
         const auto fits = [&](const CardBody& body) {
             return body_height(style, body, size.em, empty.text.width) <= max_height;
         };
