@@ -77,7 +77,7 @@ struct Feature {
     // Like Screen::apply, for the actions that the top screen has not taken. `top` is null before the first screen
     // opens.
     bool (*apply)(const Workspace&, const Screen* top, const Action&, Actions& consequences) = nullptr;
-    // Is called once, after all features have been set up.
+    // The program calls this once, after it has set up all features.
     std::unique_ptr<Service> (*make_service)(const Workspace&) = nullptr;
 };
 using Features = std::span<const Feature>;

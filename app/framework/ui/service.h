@@ -47,7 +47,7 @@ class Service {
     virtual void main_menu_items(const Style& style, const WindowContext& window, Actions& actions) const = 0;
     // The entries and their order must be the same in every language.
     virtual std::vector<PaletteEntry> palette_entries(const Style& style, const WindowContext& window) const = 0;
-    // Is called in every frame. Draws the open dialog if it is one of the feature's.
+    // Draws the open dialog if it belongs to this feature. The program calls this in every frame.
     virtual void draw_dialog(const Style& style, const WindowContext& window, Actions& actions) = 0;
     // `dialog` is a file dialog.
     virtual std::optional<FileSuggestion> suggest_file(Dialog dialog) const = 0;

@@ -114,7 +114,7 @@ class RunScreen final : public Screen, public ShowsRun, public Animated, public 
     } last_lesson_; // where the user left the lesson to explore its cluster
     FrameMemory memory_;
     PanelDataCache data_cache_;
-    // These four belong to the newest frame.
+    // prepare_frame() sets these four for each frame. Drawing and commands read them.
     LessonFocus focus_;
     PanelData data_;
     RunLayout layout_;

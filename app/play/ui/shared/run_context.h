@@ -16,7 +16,7 @@
 
 namespace app {
 
-// What is to be shown. The layout is computed from this.
+// The contents of a run's screen, from which its layout is computed.
 struct RunContent {
     const WindowContext& window;
     const Session& session;
