@@ -102,7 +102,7 @@ void hour_zoomed(benchmark::State& state) {
 void hour_two_branches(benchmark::State& state) {
     const auto diverge = [](bench::HourProgram& hour) {
         hour.go_to(kHour - 60 * kSecond);
-        const auto original_branch = hour.session().position().branch;
+        const auto original_branch = hour.session().branch();
         hour.program().apply(app::ApplyInputs{std::vector<sim::Input>{sim::Kill{0}}});
         hour.go_to(kHour - kSecond);
         hour.program().apply(app::Compare{original_branch});

@@ -100,7 +100,7 @@ void seek(Session& session, const ExplainOptions& options) {
     session.apply(
         GoTo{sim::Capabilities(session.world()).can_simulate() ? options.at : std::max<sim::Time>(options.at, 1)});
     const sim::Time goal = session.seek_target().value_or(session.now());
-    const sim::InputSequence inputs = session.run().inputs(session.position().branch);
+    const sim::InputSequence inputs = session.run().inputs(session.branch());
     EventLimit limit("--at", options.max_events);
     while (true) {
         limit.check(session.history().newest(), inputs, goal);

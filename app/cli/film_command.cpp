@@ -26,7 +26,7 @@ struct FilmOptions {
     sim::Time from = 0;
     sim::Time to = 0;
     // For a lesson, instead of the times: the first and the last step.
-    std::optional<std::pair<std::uint64_t, std::uint64_t>> steps;
+    std::optional<StepRange> steps;
     std::optional<double> speed; // simulated seconds per second; default: the lesson's, or the window's initial speed
     bool slow_elections = false;
     bool slow_motion = false;
@@ -49,18 +49,6 @@ double as_speed(const Argument& argument) {
     const bool in_range = speed >= kSlowest && speed <= kFastest; // false for "nan"
     if (!in_range) argument.reject("a speed from 1/1000 to 4, such as 1/20");
     return speed;
-}
-
-// The first and the last step: "4", "4-9".
-std::pair<std::uint64_t, std::uint64_t> as_step_range(const Argument& argument) {
-    const std::string_view value = argument.text;
-    const std::size_t dash = value.find('-');
-    std::uint64_t first = 0;
-    std::uint64_t last = 0;
-    const bool parsed = parse_number(value.substr(0, dash), first) &&
-                        parse_number(dash == std::string_view::npos ? value : value.substr(dash + 1), last);
-    if (!parsed || first < 1 || last < first) argument.reject("steps such as 4 or 4-9");
-    return {first, last};
 }
 
 std::string as_film_name(const Argument& argument) {

@@ -123,6 +123,7 @@ class Subcommand {
 // Each of these is defined in its subcommand's source file, such as run_command.cpp.
 void add_run(Subcommand& program);
 void add_shot(Subcommand& program);
+void add_steps(Subcommand& program);
 void add_film(Subcommand& program);
 void add_explain(Subcommand& program);
 void add_check(Subcommand& program);
@@ -135,8 +136,8 @@ void add_mark(Subcommand& program);
 void add_worksheet(Subcommand& program);
 void add_page(Subcommand& program);
 // In the order of --help.
-inline constexpr std::array kSubcommands{add_run,     add_shot,      add_film,    add_explain, add_check,
-                                         add_explore, add_lab,       add_convert, add_lesson,  add_logs,
-                                         add_mark,    add_worksheet, add_page};
+inline constexpr std::array kSubcommands{add_run,   add_shot,    add_steps,     add_film,    add_explain,
+                                         add_check, add_explore, add_lab,       add_convert, add_lesson,
+                                         add_logs,  add_mark,    add_worksheet, add_page};
 
 } // namespace app

@@ -19,7 +19,7 @@ constexpr std::size_t kMaxRunBytes = std::size_t{16} << 20U; // bytes of the unp
 // The keys that belong to no feature.
 constexpr std::array<std::string_view, 4> kContentKeys{"run", "lesson", "scenario", "breaks"};
 constexpr std::array<std::string_view, 2> kPageKeys{"place", "topic"};
-constexpr std::array<std::string_view, 7> kOptionKeys{"beat", "at", "lang", "theme", "tab", "why", "panels"};
+constexpr std::array<std::string_view, 8> kOptionKeys{"beat", "at", "actions", "lang", "theme", "tab", "why", "panels"};
 
 bool is_key_among(std::span<const std::string_view> keys, std::string_view name) {
     return std::ranges::find(keys, name) != keys.end();
@@ -168,6 +168,11 @@ bool read_option(ShareLink& link, std::string_view name, std::string_view value)
         if (const auto* time = std::get_if<sim::Time>(&at)) link.at = *time;
         return std::holds_alternative<sim::Time>(at);
     }
+    if (name == "actions") {
+        const auto count = parse_integer<std::uint32_t>(value);
+        link.actions = count.value_or(sim::kAllActions);
+        return count.has_value();
+    }
     if (name == "lang") {
         link.language = to_lower(value.substr(0, value.find_first_of("-_"))); // "zh-CN"
         return is_plain_name(link.language);
@@ -248,6 +253,7 @@ std::string link_parameters(const ShareLink& link) {
     if (link.task) add(link.task->key.name, link.task->id);
     if (link.step) add("beat", std::to_string(*link.step));
     if (link.at) add("at", file::write_milliseconds(*link.at));
+    if (link.actions != sim::kAllActions) add("actions", std::to_string(link.actions));
     add("lang", link.language);
     if (link.dark) add("theme", *link.dark ? "dark" : "light");
     if (link.tab) add("tab", kTabNames[static_cast<std::size_t>(*link.tab)]);

@@ -26,6 +26,7 @@
 #include "app/framework/text/languages.h"
 #include "app/framework/user_settings.h"
 #include "raft/file/text/problem.h"
+#include "raft/sim/position.h"
 #include "raft/sim/time.h"
 #include "raft/why/answers/claim.h"
 
@@ -48,10 +49,11 @@ struct ShareLink {
     std::string page; // a whole parameter that the program resolves, such as "topic=safety"
 
     // How it is shown.
-    std::optional<std::uint64_t> step; // of the lesson, counted from 1
-    std::string step_id;               // the step by its id; only in hand-written links
-    std::optional<sim::Time> at;       // where the run is paused
-    std::string language;              // language code; empty: not given
+    std::optional<std::uint64_t> step;        // of the lesson, counted from 1
+    std::string step_id;                      // the step by its id; only in hand-written links
+    std::optional<sim::Time> at;              // where the run is paused
+    std::uint32_t actions = sim::kAllActions; // `at` and this form a sim::Position
+    std::string language;                     // language code; empty: not given
     std::optional<Tab> tab;
     std::optional<why::Claim> question; // the question in the Why tab
     std::optional<bool> dark;

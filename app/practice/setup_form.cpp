@@ -5,6 +5,7 @@
 #include "raft/file/text/name_text.h"
 #include "raft/file/text/typed_text.h"
 #include "raft/sim/disk_check.h"
+#include "raft/sim/presets.h"
 #include "render/scene/format.h"
 
 namespace app {
@@ -130,9 +131,8 @@ class SetupReader {
 } // namespace
 
 SetupForm::SetupForm(Cluster cluster) : base(std::move(cluster)), node_count(base.config.options.nodes) {
-    constexpr sim::Time kFixedDelay = 10 * sim::kMillisecond;
     sim::Timing& timing = base.config.timing;
-    if (timing.latency == sim::Timing().latency) timing.latency = {kFixedDelay, kFixedDelay};
+    if (timing.latency == sim::Timing().latency) timing.latency = sim::kLatencyOfSetUp;
     if (timing.back_up == sim::Timing().back_up) timing.back_up = raft::BackUp::Decrement;
 }
 

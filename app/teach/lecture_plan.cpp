@@ -90,6 +90,41 @@ std::string point_of(const PlanItem& item, const Workspace& workspace) {
     return typed_or(item.point, catalog.contains(key) ? std::string(catalog.get(key)) : label_of(item, workspace));
 }
 
+// --- Opening the items ---
+
+file::Problem unknown_item_problem() {
+    return {"item", "is unknown, expected an item of this version's course"};
+}
+
+OpenedFile open_own_item(const PlanItem& item) {
+    OpenedFile opened = open_text(item.file);
+    const bool may_be_name = item.file.find_first_of("{\n") == std::string::npos;
+    if (std::holds_alternative<file::Problem>(opened) && may_be_name) {
+        return file::Problem{"file", "is " + file::in_quotes(file::printable(item.file)) +
+                                         ", expected the text of a run or a lesson, and not its name"};
+    }
+    return opened;
+}
+
+std::vector<std::string> problems_of(const LecturePlan& plan, const Workspace& workspace) {
+    std::vector<std::string> lines;
+    for (std::size_t index = 0; index < plan.items.size(); ++index) {
+        const PlanItem& item = plan.items[index];
+        std::optional<file::Problem> problem;
+        if (item.is_own()) {
+            const OpenedFile opened = open_own_item(item);
+            if (const auto* found = std::get_if<file::Problem>(&opened)) problem = *found;
+        } else if (!item.is_break() && workspace.course.find(item.key) == nullptr) {
+            problem = unknown_item_problem();
+        }
+        if (!problem) continue;
+        lines.push_back(workspace.language().catalog.fill(
+            "lecture.broken_item",
+            {{"number", std::to_string(index + 1)}, {"problem", problem_line(title_of(item, workspace), *problem)}}));
+    }
+    return lines;
+}
+
 // --- The file ---
 
 std::optional<std::variant<LecturePlan, file::Problem>> read_plan(std::string_view text) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "app/framework/course.h"
+#include "app/play/files/open_document.h"
 
 namespace app {
 
@@ -44,6 +45,14 @@ std::string title_of(const PlanItem& item, const Workspace& workspace);
 std::string label_of(const PlanItem& item, const Workspace& workspace);
 // Without the lecturer's own point, this is the catalog's "point.KIND.ID", or else the label.
 std::string point_of(const PlanItem& item, const Workspace& workspace);
+
+// --- Opening the items ---
+
+file::Problem unknown_item_problem();
+// Opens the run or lesson of one of the lecturer's own items.
+OpenedFile open_own_item(const PlanItem& item);
+// Returns a line for each item that a lecture could not show.
+std::vector<std::string> problems_of(const LecturePlan& plan, const Workspace& workspace);
 
 // --- The file ---
 

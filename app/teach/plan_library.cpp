@@ -122,15 +122,25 @@ void LastLecture::load(const nlohmann::json& root) {
 
 bool LastLecture::was_interrupted() const {
     constexpr double kMaxSeconds = 3600;
-    return position_ && std::difftime(std::time(nullptr), running_at_) < kMaxSeconds;
+    return position_ && std::difftime(std::time(nullptr), running_at_) < kMaxSeconds && !os::is_locked(lock_path());
 }
 
 // A failed write is not reported, because a notice at each step would disturb the lecture more than the loss would.
 void LastLecture::store(const std::optional<LecturePosition>& position, bool is_running) {
-    if (position == position_ && is_running == (running_at_ != 0)) return;
-    position_ = position;
-    running_at_ = is_running ? std::time(nullptr) : 0;
-    sync();
+    const bool is_changed = position != position_ || is_running != (running_at_ != 0);
+    if (is_changed) {
+        position_ = position;
+        running_at_ = is_running ? std::time(nullptr) : 0;
+        sync(); // this also creates the folder of the lock
+    }
+    if (is_running == lock_.is_open() || path().empty()) return;
+    if (is_running) {
+        lock_ = os::File::open_with_lock(lock_path());
+    } else {
+        lock_.close();
+        std::error_code ignored;
+        if (!os::is_locked(lock_path())) std::filesystem::remove(lock_path(), ignored);
+    }
 }
 
 } // namespace app

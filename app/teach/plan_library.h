@@ -4,6 +4,7 @@
 #include <ctime>
 
 #include "app/framework/shared_file.h"
+#include "app/system/os/system.h"
 #include "app/teach/lecture_plan.h"
 
 namespace app {
@@ -58,6 +59,7 @@ class LastLecture final : public SharedFile {
 
     const std::optional<LecturePosition>& position() const { return position_; }
     // Returns whether the program has ended during that lecture, so recently that the class may still be waiting.
+    // A lecture that another window is giving is not interrupted.
     bool was_interrupted() const;
     void store(const std::optional<LecturePosition>& position, bool is_running);
 
@@ -66,6 +68,9 @@ class LastLecture final : public SharedFile {
     void load(const nlohmann::json& root) override;
     nlohmann::json merge(const JsonVersions& root) const override;
 
+    std::string lock_path() const { return std::filesystem::path(path()).replace_extension(".lock").string(); }
+
+    os::File lock_; // held while this window gives a lecture
     std::optional<LecturePosition> position_;
     std::time_t running_at_ = 0; // when the last step was shown; 0: the lecturer has left the lecture
 };

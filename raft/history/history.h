@@ -146,6 +146,10 @@ class History {
     }
     // The time of the last event before `t`; 0: there is none.
     sim::Time event_before(sim::Time t) const;
+    // The first position at which this event has happened.
+    sim::Position position_of(std::uint64_t number) const {
+        return stops().position_of(event(number).record.at, number);
+    }
 
     // Derived from all events.
     const Outline& outline() const { return derived_.outline; }

@@ -28,6 +28,13 @@ class WorldAt {
         if (!stored_.has_completed(run.inputs(position.branch), position.at)) replayed_ = replay(run, position);
     }
 
+    // The same for a position, which may lie between the actions of its time.
+    WorldAt(const Run& run, BranchId branch, sim::Position position) : WorldAt(run, {branch, position.at}) {
+        if (run.history(branch).stops().action_after(position) == 0) return;
+        replayed_ = replay_before(run, {branch, position.at});
+        replayed_->play(run.inputs(branch).first(run.inputs_applied_at(branch, position)), position.at);
+    }
+
     const sim::World& operator*() const { return replayed_ ? replayed_->world() : stored_.world(); }
 
   private:

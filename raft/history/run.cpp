@@ -66,6 +66,13 @@ Run Run::with_inputs(BranchId branch, std::vector<sim::TimedInput> new_inputs) c
     return other;
 }
 
+Run Run::until(BranchId branch, sim::Position position) const {
+    Run past = with_inputs(branch, inputs(branch).first(inputs_applied_at(branch, position)).to_vector());
+    past.max_events_ = std::max(max_events_, kMaxEvents);
+    past.at(position.at);
+    return past;
+}
+
 void Run::add_server(raft::NodeId neighbor) {
     const raft::NodeId server = config_.options.nodes;
     config_ = sim::with_spare_server(config_);
@@ -165,6 +172,21 @@ std::size_t Run::inputs_until(BranchTime position) const {
 std::size_t Run::inputs_after(BranchTime position) const {
     const Branch& branch = *branches_[position.branch];
     return branch.inherited + branch.inputs.size() - inputs_until(position);
+}
+
+std::size_t Run::inputs_applied_at(BranchId branch, sim::Position position) const {
+    const std::uint64_t action = history(branch).stops().action_after(position);
+    if (action == 0) return inputs_until({branch, position.at});
+    // An input without an effect has no event, so only a replay tells which input the event belongs to.
+    const sim::InputSequence all = inputs(branch);
+    sim::Cursor cursor = position.at == 0 ? sim::Cursor(config_) : nearest_cursor({branch, position.at - 1});
+    std::size_t first = all.count_until(position.at - 1); // of the group that is tried next
+    while (true) {
+        const std::size_t end = all.end_of_group(first);
+        cursor.play(all.first(end), position.at);
+        if (cursor.world().events >= action) return first;
+        first = end;
+    }
 }
 
 std::optional<BranchId> Run::forked_from(BranchId id) const {

@@ -48,6 +48,10 @@ class Run {
     // Returns a separate run with these inputs, sorted by time, which reuses the past that it shares with this branch.
     Run with_inputs(BranchId branch, std::vector<sim::TimedInput> new_inputs) const;
 
+    // Returns a separate run with the branch's inputs up to a known position. It is played up to there, even if this
+    // run is full.
+    Run until(BranchId branch, sim::Position position) const;
+
     // Adds a spare server to all branches, which then have the same past apart from its presence. In each partition it
     // is in the group of `neighbor`. The known parts are played again, and get new identities. See with_spare_server.
     void add_server(raft::NodeId neighbor);
@@ -100,6 +104,10 @@ class Run {
 
     // The number of the branch's inputs after a position.
     std::size_t inputs_after(BranchTime position) const;
+
+    // The number of the branch's inputs that have taken effect at a known position. If actions follow at the same time,
+    // this replays the branch from a keyframe.
+    std::size_t inputs_applied_at(BranchId branch, sim::Position position) const;
 
     // The branch must have been played or viewed before.
     const History& history(BranchId id) const { return *branches_[id]->history; }

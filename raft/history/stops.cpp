@@ -1,3 +1,4 @@
+// The parts of Stops that decide which events are worth a stop, and group them. stop_queries.cpp reads the result.
 #include "raft/history/stops.h"
 
 #include <algorithm>
@@ -210,7 +211,7 @@ std::optional<StopKind> classify_client_event(const Page& page, const Record& re
     return std::nullopt;
 }
 
-// Settings at time 0 only set the scene.
+// Settings at time 0 only set the scene, unless an action has come before them.
 bool is_initial_setting(const Record& record, const sim::InputTraits& traits) {
     using sim::ActsOn;
     return record.at == 0 && traits.acts_on != ActsOn::Process && traits.acts_on != ActsOn::Links &&
@@ -230,6 +231,7 @@ sim::Time max_gap_in_stop(const sim::Config& config) {
 
 void Stops::add(const sim::World& world, const Page& page, const Record& record, bool is_wrong_answer) {
     if (record.kind == Record::Kind::Input) return add_input(world, page, record);
+    newest_event_at_ = record.at;
     if (!sim::Capabilities(world).knows_all_events()) {
         if (!is_minor(page, record)) add_event(world, page, record, StopKind::Other);
         return;
@@ -242,7 +244,7 @@ void Stops::add(const sim::World& world, const Page& page, const Record& record,
 }
 
 void Stops::add_violation(sim::Time at, std::uint64_t number) {
-    events_.push_back({.at = at, .number = number, .topic = {.kind = StopKind::Violation}});
+    events_.push_back({.at = at, .number = number, .actions = actions_at(at), .topic = {.kind = StopKind::Violation}});
     newest_cause_ = 0;
     first_open_ = events_.size();
 }
@@ -257,12 +259,30 @@ void Stops::add_input(const sim::World& world, const Page& page, const Record& r
         context_.recent_topics.clear();
         context_.futile_term = 0;
     }
-    // In manual mode every event has a trigger, so only the event decides whether there is a stop.
+    // In manual mode every event has a trigger, so the caption is about the event.
     const bool is_trigger = traits.meaning == sim::InputMeaning::Trigger;
-    if (is_trigger && world.config.time_mode == sim::TimeMode::Manual) return;
+    if (is_trigger && world.config.time_mode == sim::TimeMode::Manual) {
+        minor_stops_.push_back({record.at, actions_at(record.at)});
+        return;
+    }
+    // A timeout of a single node or a latency of a single link makes a set-up of all that has happened at time 0, even
+    // if a hand-written file does not group the inputs.
+    if (!record.is(Record::kSameAction)) is_in_set_up_ = false;
+    if (record.at == 0 && traits.group_kind == sim::InputGroup::Kind::SetUp) {
+        is_in_set_up_ = true;
+        for (std::size_t i = first_after(sim::kStartOfRun); i < events_.size(); ++i)
+            events_.mutable_at(i).actions = 0;
+    }
     const bool continues_action = record.is(Record::kSameAction) && contents_at(record.at).action != 0;
-    if (continues_action || is_initial_setting(record, traits)) return;
-    events_.push_back({.at = record.at, .number = page.number_of(record), .topic = {.kind = StopKind::Action}});
+    if (continues_action || (is_initial_setting(record, traits) && actions_at(0) == 0)) return;
+    // A trace only reports its inputs, and cannot be played up to one of them.
+    const bool is_counted = !is_in_set_up_ && sim::Capabilities(world).accepts_inputs();
+    if (is_counted && newest_event_at_ == record.at && actions_at(record.at) == 0)
+        minor_stops_.push_back({record.at, 0});
+    events_.push_back({.at = record.at,
+                       .number = page.number_of(record),
+                       .actions = is_counted ? actions_at(record.at) + 1 : 0,
+                       .topic = {.kind = StopKind::Action}});
     newest_cause_ = 0;
     if (!is_trigger) first_open_ = events_.size();
 }
@@ -433,6 +453,7 @@ void Stops::remember_topic(const Record& record, const Topic& topic) {
 void Stops::add_event(const sim::World& world, const Page& page, const Record& record, StopKind kind) {
     StopEvent event{.at = record.at,
                     .number = page.number_of(record),
+                    .actions = actions_at(record.at),
                     .topic = topic_of(kind, record),
                     .is_repetitive = is_late_probe(world, kind, record)};
     // A trace need not report causes, so all that a node does at one time counts as a step.
@@ -461,86 +482,26 @@ void Stops::remove_newest_event() {
 }
 
 // Links the event to the last one with its topic, unless a later phase has begun in the same term. The stop would then
-// come after that of its own effects.
+// come after that of its own effects. If a trigger has come between, the events share a caption, but the earlier one
+// keeps its stop, at which the user may have acted.
 void Stops::continue_stop(StopEvent& event, sim::Time max_gap) {
     constexpr std::uint32_t kMaxDistance = 64; // bounds the work if a trace has thousands of events at one time
+    bool is_after_action = false;
     for (std::uint32_t distance = 1; distance <= kMaxDistance && first_open_ + distance <= events_.size(); ++distance) {
         const StopEvent& earlier = events_[events_.size() - distance];
         if (event.at - earlier.at > max_gap) return;
         if (earlier.topic == event.topic) {
             event.distance_to_previous = distance;
-            events_.mutable_at(events_.size() - distance).is_continued = true;
+            if (!is_after_action) events_.mutable_at(events_.size() - distance).is_continued = true;
             return;
         }
+        is_after_action |= earlier.topic.kind == StopKind::Action;
         const bool is_of_same_term = earlier.topic.term == event.topic.term;
         const bool is_later_phase = phase_of(earlier.topic.kind) > phase_of(event.topic.kind);
         // The phase of other events is not known.
         const bool may_be_later_phase = earlier.topic.kind == StopKind::Other || earlier.topic.kind == StopKind::Flawed;
         if (is_of_same_term && (is_later_phase || may_be_later_phase)) return;
     }
-}
-
-// --- Reading ---
-
-std::size_t Stops::first_after(sim::Time time) const {
-    return static_cast<std::size_t>(std::ranges::upper_bound(events_, time, {}, &StopEvent::at) - events_.begin());
-}
-
-std::optional<sim::Time> Stops::after(sim::Time time) const {
-    for (std::size_t i = first_after(time); i < events_.size(); ++i) {
-        if (!events_[i].is_continued) return events_[i].at;
-    }
-    return std::nullopt;
-}
-
-std::optional<sim::Time> Stops::before(sim::Time time) const {
-    for (std::size_t i = first_after(time - 1); i-- > 0;) {
-        if (!events_[i].is_continued) return events_[i].at;
-    }
-    return std::nullopt;
-}
-
-StopInterval Stops::interval_at(sim::Time time) const {
-    const auto is_passed = [&](std::size_t i) { return events_[i].is_continued || events_[i].is_passed_in_playback; };
-    std::size_t next = first_after(time);
-    std::size_t past_count = next;
-    while (next < events_.size() && is_passed(next))
-        ++next;
-    while (past_count > 0 && is_passed(past_count - 1))
-        --past_count;
-    StopInterval interval;
-    if (next < events_.size()) interval.to = events_[next].at;
-    if (past_count > 0) {
-        interval.from = events_[past_count - 1].at;
-        interval.is_repetitive = events_[past_count - 1].is_repetitive;
-    }
-    return interval;
-}
-
-bool Stops::has_event_at(sim::Time time) const {
-    const std::size_t end = first_after(time);
-    return end > 0 && events_[end - 1].at == time;
-}
-
-Stops::Contents Stops::contents_at(sim::Time time) const {
-    Contents contents;
-    std::optional<std::size_t> main;
-    for (std::size_t i = first_after(time - 1); i < events_.size() && events_[i].at == time; ++i) {
-        if (events_[i].topic.kind == StopKind::Action) {
-            contents.action = events_[i].number;
-            main.reset();
-        } else if (!main || events_[i].topic.kind >= events_[*main].topic.kind) {
-            main = i;
-        }
-    }
-    if (!main) return contents;
-    contents.kind = events_[*main].topic.kind;
-    for (std::size_t i = *main;; i -= events_[i].distance_to_previous) {
-        contents.events.push_back(events_[i].number);
-        if (events_[i].distance_to_previous == 0) break;
-    }
-    std::ranges::reverse(contents.events);
-    return contents;
 }
 
 RAFTARIUM_ABI_END

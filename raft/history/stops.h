@@ -4,6 +4,9 @@
 // An election or a write passes through phases: messages are sent, received and answered, and something is decided.
 // What several nodes do in one phase is one stop, at the last of their events. What only repeats itself is no stop:
 // heartbeats, a steady load, a client's retries, and further elections in a minority.
+//
+// Each action of the user is a stop too. It takes no time, so one time may have several stops, which differ in the
+// number of actions that have happened (sim::Position). A set-up at time 0 is the start of the run, and is not counted.
 #pragma once
 
 #include <array>
@@ -14,6 +17,7 @@
 
 #include "raft/history/record.h"
 #include "raft/history/shared_list.h"
+#include "raft/sim/position.h"
 
 namespace history {
 RAFTARIUM_ABI_BEGIN
@@ -61,12 +65,16 @@ struct StopEvent {
     };
 
     sim::Time at = 0;
-    std::uint64_t number = 0; // in the history
+    std::uint64_t number = 0;  // in the history
+    std::uint32_t actions = 0; // see position()
     Topic topic;
     std::uint32_t distance_to_previous = 0; // in Stops, back to the event that it continues; 0 if there is none
     bool is_continued = false;              // a later event belongs to the same stop
     bool is_passed_in_playback = false;     // it is a tally just before the deciding vote
     bool is_repetitive = false;             // it is one of many probes of a long repair
+
+    // The first position at which the event has happened.
+    sim::Position position() const { return {at, actions}; }
 };
 
 // The time from one stop to the next, during playback.
@@ -86,13 +94,22 @@ class Stops {
     // Makes the time of the newest event a stop.
     void add_violation(sim::Time at, std::uint64_t number);
 
-    // These return the time of the nearest stop, not counting one at `time` itself.
-    std::optional<sim::Time> after(sim::Time time) const;
-    std::optional<sim::Time> before(sim::Time time) const;
+    // These return the nearest stop, not counting one at `position` itself. That includes minor stops, which playback
+    // and has_event_at() ignore: each action in manual mode that only lets an event happen, and the position before an
+    // action that has the time of another event. The user has stepped there, as to the end of a round of heartbeats.
+    std::optional<sim::Position> after(sim::Position position) const;
+    std::optional<sim::Position> before(sim::Position position) const;
     StopInterval interval_at(sim::Time time) const;
 
     // Returns whether an event that is worth a stop happens at this time, even if later events continue it.
     bool has_event_at(sim::Time time) const;
+
+    // Returns the number of actions at this time.
+    std::uint32_t actions_at(sim::Time time) const;
+    // Returns the first position at which the event with this time and number has happened.
+    sim::Position position_of(sim::Time time, std::uint64_t number) const;
+    // Returns the number of an input event of the action that follows at the position's time, or 0 if none follows.
+    std::uint64_t action_after(sim::Position position) const;
 
     struct Contents {
         std::uint64_t action = 0; // the first input of the moment's last input group; 0: there is none
@@ -102,6 +119,9 @@ class Stops {
     };
     // The result does not depend on later events.
     Contents contents_at(sim::Time time) const;
+    // Messages that arrive together may have different effects. Returns a Contents for each topic of the events at this
+    // time that follow its last action. The most important comes first.
+    std::vector<Contents> topics_at(sim::Time time) const;
 
   private:
     using Topic = StopEvent::Topic;
@@ -150,15 +170,19 @@ class Stops {
     void add_event(const sim::World& world, const Page& page, const Record& record, StopKind kind);
     void remove_newest_event();
     void continue_stop(StopEvent& event, sim::Time max_gap);
-    std::size_t first_after(sim::Time time) const;
+    std::size_t first_after(sim::Position position) const;
+    std::vector<std::uint64_t> events_ending_with(std::size_t last) const;
 
-    SharedList<StopEvent> events_; // sorted by time
+    SharedList<StopEvent> events_;          // sorted by position
+    SharedList<sim::Position> minor_stops_; // sorted; see after()
+    sim::Time newest_event_at_ = -1;        // not counting inputs
 
     // The newest of events_ has this cause, node and weight (highlights.h).
     std::uint64_t newest_cause_ = 0;
     raft::NodeId newest_node_ = raft::kNobody;
     int newest_weight_ = 0;
     std::size_t first_open_ = 0; // no earlier event can be continued, because an action has come between
+    bool is_in_set_up_ = false;  // the newest input belongs to a set-up
 
     Context context_;
 };

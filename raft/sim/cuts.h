@@ -13,6 +13,11 @@ RAFTARIUM_ABI_BEGIN
 Cuts cuts_of(const World& world);
 Groups groups_of(const World& world);
 
+// Returns whether the message was sent into a cut link that has been restored since. It is lost all the same.
+inline bool is_lost_on_restored_link(const World& world, const InFlight& in_flight) {
+    return in_flight.cut && !world.network.link(in_flight.message.from, in_flight.message.to).cut;
+}
+
 // Computes the cuts after an input that cuts or restores links. The input must not contain kTheLeader.
 struct CutsAfter {
     const Cuts& current;

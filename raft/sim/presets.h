@@ -9,6 +9,9 @@
 namespace sim {
 RAFTARIUM_ABI_BEGIN
 
+// The latency that a set-up has by default. Exam questions assume that all messages take equally long.
+inline constexpr Range kLatencyOfSetUp{10 * kMillisecond, 10 * kMillisecond};
+
 struct ClusterPreset {
     std::string_view id; // stable: options and translations use it
     Range election;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <optional>
+#include <utility>
 
 #include "render/scene/annotations.h"
 #include "render/scene/format.h"
@@ -16,6 +17,7 @@ constexpr float kCountGap = 0.35F;      // between the entries and the number of
 constexpr float kEllipsisWidth = 1.05F; // also for the icon of a hidden snapshot
 constexpr float kMinGap = 0.1F;         // between two columns
 constexpr float kMinCellWidth = 1.04F;
+constexpr float kMinRemovedWidth = 1.25F; // the stroke through a narrower entry would hide its term
 constexpr float kRoomyCellWidth = 2.9F;
 constexpr float kIndexGap = 0.6F; // between two indexes of several digits
 
@@ -30,6 +32,13 @@ void write_number(const LogCanvas& canvas, Point middle, std::string text, Align
     const Theme& theme = canvas.theme(is_dimmed);
     write_over_links(canvas.scene, canvas.space, theme, middle + Point{0, kCapHeight * canvas.text_size / 2},
                      std::move(text), {canvas.text_size, Weight::Regular, align, theme.muted_text});
+}
+
+// Returns the width that a lost entry needs in a table beside its replacement, where it shows only its term.
+float width_beside_replacement(const LogCanvas& canvas, const LogRow& row, raft::Index index) {
+    if (!canvas.has_removed_in_cells || !row.removed.contains(index) || !row.has_cell(index)) return 0;
+    return std::max(kMinRemovedWidth * canvas.text_size,
+                    entry_width({row.removed.entry_at(index).term}, canvas.height, canvas.text_size));
 }
 
 // Chooses the columns that fit into a width, and which of them show their commands. The "window" is the range of
@@ -61,6 +70,7 @@ class ColumnLayout {
         }
         if (slots_.empty() || spare_width() < 0) choose_window(from);
         add_commands();
+        widen_for_removed();
         return position_columns();
     }
 
@@ -71,6 +81,7 @@ class ColumnLayout {
     struct Slot : LogColumn {
         float full_width = 0; // with commands
         CommandNeed need = CommandNeed::Optional;
+        float removed_width = 0; // what a lost entry would like to add
 
         void show_command() {
             width = full_width;
@@ -101,6 +112,7 @@ class ColumnLayout {
                 slot.width = std::max({slot.width, number_width(canvas_, covered_text(index)),
                                        number_width(canvas_, row.snapshot.text) + 1.2F * canvas_.text_size});
             }
+            slot.removed_width = std::max(slot.removed_width, width_beside_replacement(canvas_, row, index));
             if (row.removed.contains(index)) {
                 const float height = std::min(canvas_.height, canvas_.max_removed_height());
                 slot.full_width =
@@ -115,7 +127,10 @@ class ColumnLayout {
             measured = std::move(cell.entry);
         }
         slot.full_width = std::max(slot.full_width, slot.width);
-        if (slot.need == CommandNeed::Required) slot.show_command();
+        if (slot.need == CommandNeed::Required) {
+            slot.full_width += std::exchange(slot.removed_width, 0.0F);
+            slot.show_command();
+        }
         return slot;
     }
 
@@ -194,6 +209,17 @@ class ColumnLayout {
         const bool shows_optional = commands_ == Commands::Newest || width_of_all_commands <= spare_width();
         show_commands(CommandNeed::Preferred);
         if (shows_optional) show_commands(CommandNeed::Optional);
+    }
+
+    // Lost entries go soon, so they get only spare space, and hide no entry.
+    void widen_for_removed() {
+        float wanted = 0;
+        for (const Slot& slot : slots_)
+            wanted += slot.removed_width;
+        if (wanted <= 0) return;
+        const float share = std::clamp(spare_width() / wanted, 0.0F, 1.0F);
+        for (Slot& slot : slots_)
+            slot.width += share * slot.removed_width;
     }
 
     // Shares the remaining space between the gaps and the narrow columns.
@@ -288,6 +314,44 @@ void draw_cell(const LogCanvas& canvas, LogCell cell, const LogColumn& column, R
     draw_entry(canvas.scene, theme, cell.entry, box, canvas.text_size);
 }
 
+// Draws a lost entry, struck through. If its term does not fit, only the colour tells it.
+void draw_removed_entry(const LogCanvas& canvas, const LogRow::Removed& removed, const EntrySymbol& entry, Rect box,
+                        bool fits_text) {
+    const Theme& theme = canvas.theme(removed.is_dimmed);
+    const std::size_t first_shape = canvas.scene.shapes.size();
+    // The text goes first when the entry fades, because pale text cannot be read.
+    if (fits_text && removed.opacity >= 1) {
+        draw_entry(canvas.scene, theme, entry, box, canvas.text_size);
+    } else {
+        const float rounding = std::min(canvas.gap(), box.width / 2);
+        canvas.scene.shapes.emplace_back(Box{box, rounding, term_fill(theme, entry.term), {theme.trouble, 1}});
+    }
+    strike_through(canvas.scene, theme, box);
+    fade(std::span(canvas.scene.shapes).subspan(first_shape), removed.opacity);
+}
+
+// Draws the lost entry of a table's cell, which shrinks towards the right edge. Returns the part that it leaves free.
+Rect draw_removed_in_cell(const LogCanvas& canvas, const LogRow& row, const LogColumn& column, Rect cell) {
+    constexpr float kHeightAtRest = 0.72F; // of the cell
+    constexpr float kMinWidth = 3;         // in pixels
+    const LogRow::Removed& removed = row.removed;
+    EntrySymbol entry = removed.entry_at(column.index);
+    const float wanted = width_beside_replacement(canvas, row, column.index);
+    if (wanted > 0 || !column.shows_command) entry.command.clear();
+    float width = cell.width;
+    if (wanted > 0) {
+        const raft::Term new_term = row.cell_at(column.index).entry.term;
+        width = std::min(wanted, cell.width - entry_width({new_term}, canvas.height, canvas.text_size));
+        if (width < kMinWidth) return cell;
+    }
+    const float min_height = std::min(cell.height, canvas.max_removed_height());
+    const float height = std::lerp(cell.height, std::max(min_height, kHeightAtRest * cell.height), removed.fall);
+    const float current_width = std::lerp(cell.width, width, removed.fall) * (wanted > 0 ? removed.opacity : 1);
+    const Rect box{cell.right() - current_width, cell.center().y - height / 2, current_width, height};
+    draw_removed_entry(canvas, removed, entry, box, current_width >= 0.8F * wanted);
+    return {cell.x, cell.y, cell.width - current_width, cell.height};
+}
+
 // The outline keeps clear of the entry's own border, which says whether it is committed.
 void draw_outline(const LogCanvas& canvas, const LogRow::Outline& outline, const LogColumns& columns, Point corner) {
     const LogColumn* column = columns.find(outline.index);
@@ -365,9 +429,12 @@ void draw_log_row(const LogCanvas& canvas, const LogRow& row, const LogColumns& 
         write_earlier_count(canvas, row, first, corner);
     }
     for (const LogColumn& column : columns.columns) {
+        Rect box = box_of(canvas, column, corner);
+        if (canvas.has_removed_in_cells && row.removed.contains(column.index) && column.index > row.snapshot.last)
+            box = draw_removed_in_cell(canvas, row, column, box);
         if (!row.has_cell(column.index)) continue;
-        draw_cell(canvas, row.cell_at(column.index), column, box_of(canvas, column, corner));
-        add_entry_target(canvas, EntryTarget{row.node.node, column.index}, box_of(canvas, column, corner));
+        if (box.width >= 0.5F * canvas.text_size) draw_cell(canvas, row.cell_at(column.index), column, box);
+        add_entry_target(canvas, EntryTarget{row.node.node, column.index}, box);
     }
     if (row.last > last.index)
         write_later_count(canvas, box_of(canvas, last, corner), row.last - last.index, row.is_dimmed);
@@ -405,36 +472,23 @@ void draw_indexes(const LogCanvas& canvas, const LogColumns& columns, Point at, 
     }
 }
 
-void draw_removed(const LogCanvas& canvas, const LogRow& row, const LogColumns& columns, Point corner,
-                  const RemovedStrip& strip) {
-    const LogRow::Removed& removed = row.removed;
-    const Theme& theme = canvas.theme(removed.is_dimmed);
-    // Between the rows of a tight table there is no space for text, so only the colour tells the term.
-    const bool fits_text = strip.height >= 1.1F * canvas.text_size;
-    // A lost entry that overlaps its replacement shows only its term, so that it hides less.
-    const bool covers_cells = strip.top < corner.y + 0.85F * canvas.height;
-    const std::size_t first_shape = canvas.scene.shapes.size();
+void draw_removed_below(const LogCanvas& canvas, const LogRow& row, const LogColumns& columns, Point corner, float top,
+                        float bottom) {
+    const float height = bottom - top;
+    const bool fits_text = height >= 1.1F * canvas.text_size;
     for (const LogColumn& column : columns.columns) {
-        if (!removed.contains(column.index)) continue;
-        EntrySymbol entry = removed.entry_at(column.index);
-        if (!column.shows_command || covers_cells) entry.command.clear();
+        if (!row.removed.contains(column.index)) continue;
+        EntrySymbol entry = row.removed.entry_at(column.index);
+        if (!column.shows_command) entry.command.clear();
         const Rect cell = box_of(canvas, column, corner);
         const float wanted_width =
-            std::max(1.6F * strip.height, fits_text ? entry_width(entry, strip.height, canvas.text_size) : 0);
+            std::max(1.6F * height, fits_text ? entry_width(entry, height, canvas.text_size) : 0);
         const float width = std::min(cell.width, wanted_width);
-        const float left = cell.right() - width;
-        const float fall = removed.fall;
-        const Rect box{std::lerp(cell.x, left, fall), std::lerp(cell.y, strip.top, fall),
-                       std::lerp(cell.width, width, fall), std::lerp(cell.height, strip.height, fall)};
-        // The text goes first when the entry fades, because pale text cannot be read.
-        if (fits_text && removed.opacity >= 1) {
-            draw_entry(canvas.scene, theme, entry, box, canvas.text_size);
-        } else {
-            canvas.scene.shapes.emplace_back(Box{box, canvas.gap(), term_fill(theme, entry.term), {theme.trouble, 1}});
-        }
-        strike_through(canvas.scene, theme, box);
+        const float fall = row.removed.fall;
+        const Rect box{std::lerp(cell.x, cell.right() - width, fall), std::lerp(cell.y, top, fall),
+                       std::lerp(cell.width, width, fall), std::lerp(cell.height, height, fall)};
+        draw_removed_entry(canvas, row.removed, entry, box, fits_text);
     }
-    fade(std::span(canvas.scene.shapes).subspan(first_shape), removed.opacity);
 }
 
 } // namespace render

@@ -18,6 +18,9 @@ struct LogCanvas {
     const FreeSpace& space;
     float height = 0;    // of an entry
     float text_size = 0; // of commands, indexes and the numbers of hidden entries
+    // In a table, a lost entry stays in its cell beside its replacement, so that it covers nothing and clearly belongs
+    // to its row. Beside a node there is space below the log, and the caller uses draw_removed_below().
+    bool has_removed_in_cells = false;
 
     float gap() const { return 0.12F * height; }
     float max_removed_height() const { return 1.55F * text_size; } // of a lost entry at rest
@@ -63,14 +66,9 @@ void draw_message_row(const LogCanvas& canvas, const LogRow& row, const LogColum
 // holds only snapshots, `is_snapshot` makes its index a range.
 void draw_indexes(const LogCanvas& canvas, const LogColumns& columns, Point at, bool is_snapshot, bool is_dimmed);
 
-// Where the lost entries of a row are drawn after they have fallen out of their cells.
-struct RemovedStrip {
-    float top = 0;
-    float height = 0;
-};
-
-// Draws the row's lost entries, struck through, each within its own column. `corner` is the same as for draw_log_row().
-void draw_removed(const LogCanvas& canvas, const LogRow& row, const LogColumns& columns, Point corner,
-                  const RemovedStrip& strip);
+// Draws the row's lost entries, struck through, each within its own column. They fall out of their cells into the strip
+// from `top` to `bottom`. `corner` is the same as for draw_log_row().
+void draw_removed_below(const LogCanvas& canvas, const LogRow& row, const LogColumns& columns, Point corner, float top,
+                        float bottom);
 
 } // namespace render

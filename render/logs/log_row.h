@@ -49,12 +49,12 @@ struct LogRow {
         bool is_dimmed = false;
     } snapshot = {};
 
-    // The entries that the log has just lost. They fall out of their cells and fade.
+    // The entries that the log has just lost. They make way for their replacements, and fade.
     struct Removed {
         raft::Index first = 0;
         raft::Index last = 0;                                  // 0: there are none
         std::function<EntrySymbol(raft::Index)> entry_at = {}; // for an index from `first` to `last`
-        float fall = 1;                                        // from 0, in their cells, to 1, at rest below them
+        float fall = 1;                                        // from 0, filling their cells, to 1, at rest
         float opacity = 1;
         bool is_dimmed = false;
         bool is_overwritten = false; // false if they were only deleted, or lost in a crash

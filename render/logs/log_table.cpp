@@ -65,7 +65,8 @@ class TablePainter {
           options_(options),
           table_{std::move(below)},
           space_(options.area),
-          canvas_{table_.scene, view, themes, space_} {
+          canvas_{
+              .scene = table_.scene, .view = view, .themes = themes, .space = space_, .has_removed_in_cells = true} {
         table_.scene.area = options.area;
         for (const LogRow& row : rows)
             window().newest = std::max(window().newest, row.last);
@@ -79,8 +80,6 @@ class TablePainter {
         for (std::size_t i = 0; i < rows_.size(); ++i)
             draw_row(rows_[i], top_of(i));
         if (options_.committed) draw_committed_bar(top_of(rows_.size()) + 0.6F * kBarLineHeight * em_);
-        for (std::size_t i = 0; i < rows_.size(); ++i)
-            draw_removed(canvas_, rows_[i], columns_, {entries_x_, top_of(i)}, removed_strip(top_of(i + 1)));
         table_.grid = {std::move(columns_), entries_x_, canvas_.height, canvas_.text_size};
         return std::move(table_);
     }
@@ -113,15 +112,6 @@ class TablePainter {
     float top_of(std::size_t row) const {
         const float labels = message_labels_height(rows_.first(std::min(row + 1, rows_.size())));
         return table_.bounds.y + (kHeaderHeight + labels) * em_ + pitch_ * static_cast<float>(row);
-    }
-
-    // Returns where a row's lost entries are drawn. `bottom` is where the next row begins.
-    RemovedStrip removed_strip(float bottom) const {
-        // Lost entries cover the lower edge of their own row, but not its text. They never touch the next row, to which
-        // they would seem to belong.
-        const float text_bottom = bottom - pitch_ + 0.72F * canvas_.height;
-        const float height = std::min(canvas_.max_removed_height(), bottom - 1 - text_bottom);
-        return {.top = bottom - 1 - height, .height = height};
     }
 
     float note_width(const std::string& text) const {
@@ -340,8 +330,15 @@ class TablePainter {
     void draw_markers(const LogRow& row, float top) {
         Scene& scene = table_.scene;
         const Theme& theme = canvas_.theme(row.is_dimmed);
-        const float y = top + (canvas_.height + pitch_) / 2;
-        const float size = 1.3F * (pitch_ - canvas_.height);
+        // The markers hang from their own row, and leave the lower part of the gap free.
+        const float gap = pitch_ - canvas_.height;
+        const float y = top + canvas_.height + 0.24F * gap;
+        const float size = 1.1F * gap;
+        const auto draw_next_index = [&](float x, bool is_below_entry) {
+            // Past the end of the log, the marker stands in the empty cell.
+            const float center_y = is_below_entry ? y - 0.14F * gap : top + canvas_.height - 0.6F * size;
+            draw_log_marker(scene, theme, LogMarker::Next, {x, center_y}, is_below_entry ? size : 1.3F * size);
+        };
         for (const LogColumn& column : columns_.columns) {
             const float left = entries_x_ + column.x;
             const Point middle{left + column.width / 2, y};
@@ -350,12 +347,11 @@ class TablePainter {
                 draw_table_bar(scene, left, left + column.width, y, kUnderlineThickness * size, cell.underline);
             if (column.index == std::min(row.match_index, window().last))
                 draw_table_bar(scene, entries_x_, middle.x, y, kMatchThickness * size, theme.leader);
-            if (column.index == row.match_index) draw_log_marker(scene, theme, LogMarker::Match, middle, size);
-            if (column.index == row.next_index) draw_log_marker(scene, theme, LogMarker::Next, middle, size);
-            if (column.index == window().newest && row.next_index > window().last) {
-                draw_log_marker(scene, theme, LogMarker::Next, {left + column.width + kNextIndexWidth * em_ / 2, y},
-                                size);
-            }
+            if (column.index == row.match_index) draw_log_marker(scene, theme, LogMarker::Match, middle, 0.9F * size);
+            if (column.index == row.next_index)
+                draw_next_index(middle.x, column.index <= row.last || row.removed.contains(column.index));
+            if (column.index == window().last && column.index >= window().newest && row.next_index > column.index)
+                draw_next_index(left + column.width + kNextIndexWidth * em_ / 2, /*is_below_entry=*/false);
         }
     }
 

@@ -40,12 +40,32 @@ Rect client_area(const StageLayout& layout, const View& view) {
     return area;
 }
 
-// The clients that the user has not hidden.
+bool has_wrong_answer(const View& view, const sim::Client& client) {
+    return client.state == sim::Client::State::Done && view.violation.is_wrong({client.id, client.ended});
+}
+
+// Returns how far a client that has nothing more to do has faded, 0 to 1. Like a lost entry, it fades with simulated
+// time alone, so its answer stays for as long as playback rests on it.
+float fade_progress(const View& view, const sim::Client& client, sim::Time now) {
+    constexpr sim::Time kFullColorTime = 100 * sim::kMillisecond;
+    constexpr sim::Time kFadingTime = 30 * sim::kMillisecond;
+    const Target target = ClientTarget{client.id};
+    const bool is_focused = is_highlighted(view, target) || view.selected == target || view.hovered == target;
+    // Lessons and comparisons decide themselves what steps back, and any answer may be evidence of a violation.
+    const bool has_own_emphasis =
+        view.step || view.dim_rest || view.compared_with != nullptr || !view.violation.facts.empty();
+    if (!can_be_hidden(client) || is_focused || has_own_emphasis || has_wrong_answer(view, client)) return 0;
+    const sim::Time elapsed = std::clamp<sim::Time>(now - client.ended - kFullColorTime, 0, kFadingTime);
+    return static_cast<float>(elapsed) / kFadingTime;
+}
+
+// The clients that the user has not hidden. On a projector, a client also goes once it has faded.
 std::vector<const sim::Client*> visible_clients(const sim::World& world, const View& view) {
     std::vector<const sim::Client*> clients;
     clients.reserve(world.clients.size());
     for (const sim::Client& client : world.clients) {
-        if (!is_hidden(view.hidden_clients, client)) clients.push_back(&client);
+        const bool has_gone = view.presenting && fade_progress(view, client, world.now) >= 1;
+        if (!has_gone && !is_hidden(view.hidden_clients, client)) clients.push_back(&client);
     }
     return clients;
 }
@@ -90,10 +110,6 @@ struct StateLabel {
     Color color;
 };
 
-bool has_wrong_answer(const StageCanvas& canvas, const sim::Client& client) {
-    return client.state == sim::Client::State::Done && canvas.view.violation.is_wrong({client.id, client.ended});
-}
-
 StateLabel waiting_label(const StageCanvas& canvas, const sim::Client& client) {
     if (const int count = retry_count(client); count > 0)
         return {canvas.catalog.fill("stage.retry", {{"count", std::to_string(count)}}), canvas.theme.text};
@@ -101,7 +117,7 @@ StateLabel waiting_label(const StageCanvas& canvas, const sim::Client& client) {
 }
 
 StateLabel answer_label(const StageCanvas& canvas, const sim::Client& client) {
-    const bool is_wrong = has_wrong_answer(canvas, client);
+    const bool is_wrong = has_wrong_answer(canvas.view, client);
     const char* key = is_wrong ? "stage.wrong" : retry_count(client) > 0 ? "stage.done_retried" : "stage.done";
     return {canvas.catalog.fill(key, {{"result", short_number(client.result)}}),
             is_wrong ? canvas.theme.trouble_text : canvas.theme.leader_text};
@@ -199,22 +215,6 @@ void write_request(const StageCanvas& canvas, const sim::Client& client, Point c
     }
 }
 
-// Returns how far a client that has nothing more to do has faded, 0 to 1. Like a lost entry, it fades with simulated
-// time alone, so its answer stays for as long as playback rests on it.
-float fade_progress(const StageCanvas& canvas, const sim::Client& client) {
-    constexpr sim::Time kFullColorTime = 100 * sim::kMillisecond;
-    constexpr sim::Time kFadingTime = 30 * sim::kMillisecond;
-    const View& view = canvas.view;
-    const ClientTarget target{client.id};
-    const bool is_focused = canvas.is_highlighted(target) || canvas.is_selected(target) || canvas.is_hovered(target);
-    // Lessons and comparisons decide themselves what steps back, and any answer may be evidence of a violation.
-    const bool has_own_emphasis =
-        view.step || view.dim_rest || view.compared_with != nullptr || !view.violation.facts.empty();
-    if (!can_be_hidden(client) || is_focused || has_own_emphasis || has_wrong_answer(canvas, client)) return 0;
-    const sim::Time elapsed = std::clamp<sim::Time>(canvas.world.now - client.ended - kFullColorTime, 0, kFadingTime);
-    return static_cast<float>(elapsed) / kFadingTime;
-}
-
 void draw_client(const StageCanvas& canvas, const sim::Client& client, Point center, float outline_opacity) {
     const Theme& theme = canvas.theme;
     const float radius = client_radius(canvas.layout);
@@ -228,7 +228,7 @@ void draw_client(const StageCanvas& canvas, const sim::Client& client, Point cen
                    .fill = kNone,
                    .stroke = {faded(theme.text, selected ? 1 : 0.55F), canvas.em(selected ? 0.14F : 0.1F)}});
     }
-    Stroke outline{has_wrong_answer(canvas, client) ? theme.trouble : theme.client, canvas.em(0.18F)};
+    Stroke outline{has_wrong_answer(canvas.view, client) ? theme.trouble : theme.client, canvas.em(0.18F)};
     outline.color = faded(outline.color, outline_opacity);
     if (client.state == sim::Client::State::Unknown) outline.dash = outline.gap = canvas.em(0.3F);
     canvas.scene.shapes.emplace_back(Circle{center, radius, theme.surface, outline});
@@ -302,7 +302,7 @@ void draw_clients(const StageCanvas& canvas, const std::vector<ClientPosition>& 
     for (const ClientPosition& position : positions) {
         const sim::Client* client = sim::find_client(canvas.world, position.client);
         if (client == nullptr) continue;
-        if (const float progress = fade_progress(canvas, *client); progress < 1) {
+        if (const float progress = fade_progress(canvas.view, *client, canvas.world.now); progress < 1) {
             draw_client(canvas.for_target(ClientTarget{position.client}), *client, position.center,
                         std::lerp(1.0F, kFadedStrength, progress));
         } else {

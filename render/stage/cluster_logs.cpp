@@ -104,8 +104,6 @@ std::vector<LogRow> cluster_log_rows(const StageCanvas& canvas, const raft::Node
     for (raft::NodeId node = 0; node < canvas.world.node_count(); ++node) {
         LogRow& row = rows.emplace_back(log_row_of(canvas.world, canvas.view, node));
         add_remark(canvas, row);
-        // In the low rows above a card, removed entries would cover the new ones, so they fade while they fall.
-        if (canvas.view.message_card != nullptr && !canvas.view.step) row.removed.opacity *= 1 - row.removed.fall;
         if (!is_follower_of(leader, node)) continue;
         row.match_index = leader->match_index[node];
         if (sim::Capabilities(canvas.world).knows(sim::Detail::Next)) row.next_index = leader->next_index[node];

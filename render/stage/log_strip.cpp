@@ -53,7 +53,7 @@ void draw_log(const StageCanvas& canvas, raft::NodeId node) {
     // An entry that the log has lost comes to rest in the place of its index.
     const float y = label.y + canvas.em(kIndexLine);
     const float height = 2 * (y - box.bottom());
-    draw_removed(logs, row, columns, {box.x, box.y}, {.top = y - 0.55F * height, .height = 0.9F * height});
+    draw_removed_below(logs, row, columns, {box.x, box.y}, y - 0.55F * height, y + 0.35F * height);
     std::erase_if(columns.columns, [&](const LogColumn& column) { return row.removed.contains(column.index); });
     const bool begins_with_snapshot = columns.find(row.snapshot.last) != nullptr;
     draw_indexes(logs, columns, {box.x, y}, begins_with_snapshot, row.is_dimmed);

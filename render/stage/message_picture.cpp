@@ -289,7 +289,7 @@ MessageStyle message_style(const StageCanvas& canvas, const sim::InFlight& in_fl
 // Returns how close a message is to being lost: 0 when it is sent, 1 where it is lost. Returns 0 for a message that
 // will arrive.
 float loss_progress(const MessagePosition& position) {
-    if (position.just_lost) return 1;
+    if (position.just_lost || position.is_lost_on_restored_link) return 1;
     return position.message->lost ? position.progress : 0;
 }
 
@@ -496,6 +496,10 @@ void draw_messages(const StageCanvas& canvas, const std::vector<MessagePosition>
         MessageTexts texts = message_texts(canvas.world, *position.message, canvas.catalog);
         const MessageStyle style = message_style(canvas_for_message(canvas, position), *position.message,
                                                  texts.priority == MessagePriority::Routine);
+        if (position.is_lost_on_restored_link) {
+            texts.brief = canvas.catalog.get("message.lost_in_cut_brief");
+            texts.full = canvas.catalog.get("message.lost_in_cut");
+        }
         appearances.push_back(
             {std::move(texts), style, carried_entries(canvas, position, messages, space_for_entries)});
         outlines.push_back(message_outline(canvas, position, appearances.back()));
@@ -530,7 +534,7 @@ void draw_messages(const StageCanvas& canvas, const std::vector<MessagePosition>
         labeled.push_back(
             {.position = &position,
              .bounds = bounds,
-             .color = style.colors.text,
+             .color = position.is_lost_on_restored_link ? themed.theme.trouble_text : style.colors.text,
              .texts = std::move(texts),
              .focused = canvas.is_highlighted(target) || canvas.is_selected(target) || canvas.is_hovered(target),
              .is_minor = is_routine || is_early || is_in_background});

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "raft/core/message.h"
+#include "raft/sim/cuts.h"
 #include "render/scene/burst_filter.h"
 #include "render/scene/draw.h"
 #include "render/stage/message_paths.h"
@@ -302,6 +303,7 @@ class MessagePlacer {
         LinkPath path = link_of(content);
         MessagePosition position = without_coordinates(message);
         float fraction = position.progress;
+        position.is_lost_on_restored_link = sim::is_lost_on_restored_link(world_, message);
         if (message.lost) {
             const float loss_at = fraction_where_lost(message, context_);
             std::optional<LinkPath> shortened_path;

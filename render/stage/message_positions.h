@@ -17,7 +17,9 @@ struct MessagePosition {
     float progress = 0;      // fraction of its path, 0 to 1; a lost message is at 1 where it is lost
     bool is_waiting = false; // manual mode: waits until the user delivers it
     bool just_lost = false;  // was lost here a moment ago and is no longer in flight
-    float since_bend = 0;    // pixels since the last bend
+    // It was sent into a cut link that works again. No cut explains its loss any more, so it must look lost itself.
+    bool is_lost_on_restored_link = false;
+    float since_bend = 0; // pixels since the last bend
 };
 
 // The positions at which messages are lost between the groups of a partition.

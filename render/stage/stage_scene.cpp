@@ -206,7 +206,8 @@ Scene stage_scene_in(const sim::World& world, const View& view, const StageAreas
         draw_node(canvas, node);
         if (view.visible.logs && layout.has_logs_in_labels()) draw_log(canvas, node);
     }
-    draw_timing_labels(canvas);
+    draw_timeout_labels(canvas);
+    const Scene delay_labels = place_delay_labels(canvas);
     if (view.visible.clients) draw_clients(canvas, clients);
     draw_leases(canvas, lease_area);
     const PathContext paths{.area = below_leases,
@@ -215,6 +216,7 @@ Scene stage_scene_in(const sim::World& world, const View& view, const StageAreas
                             .motion = view.motion ? &*view.motion : nullptr,
                             .reduced_motion = view.reduced_motion};
     draw_traffic(canvas, clients, paths);
+    scene.shapes.insert(scene.shapes.end(), delay_labels.shapes.begin(), delay_labels.shapes.end());
 
     // The camera zooms only what has been drawn so far.
     const Rect column = areas.has_card() ? bounding_rect(areas.table, areas.card) : areas.table;

@@ -1,6 +1,9 @@
 #include "render/stage/timing_labels.h"
 
 #include <algorithm>
+#include <array>
+#include <cmath>
+#include <optional>
 
 #include "render/scene/format.h"
 #include "render/scene/text_layout.h"
@@ -40,32 +43,84 @@ std::optional<sim::Range> own_delay(const sim::World& world, raft::NodeId from, 
     return *delay;
 }
 
+struct DelayLabelPosition {
+    Rect plate;
+    Point on_link;
+};
+
+// The label stands beside its link, where no message of that link passes, and as far from the other links as it can.
+// The last choice is on the link itself.
+std::optional<DelayLabelPosition> position_beside_link(const StageCanvas& canvas, const std::string& text, Point start,
+                                                       Point end) {
+    // In em, from the edge of the label.
+    struct Distances {
+        float to_own_link;
+        std::optional<float> to_other_links;
+    };
+    constexpr float kPassingMessage = 1.9F; // it moves aside for one that comes towards it
+    constexpr float kSingleMessage = 1.1F;
+    constexpr std::array<Distances, 4> kChoices{
+        {{kPassingMessage, 0.5F}, {kSingleMessage, 0.5F}, {kPassingMessage, 0.0F}, {kSingleMessage, std::nullopt}}};
+    constexpr std::array kFractions{0.5F, 0.4F, 0.6F, 0.3F, 0.7F};
+
+    const Point along = direction(start, end);
+    Point outward{-along.y, along.x};
+    if (dot(outward, between(start, end, 0.5F) - canvas.layout.ring_center()) < 0) outward = outward * -1;
+    const Rect size = timing_plate(canvas, text, {});
+    const float half_extent = (std::abs(outward.x) * size.width + std::abs(outward.y) * size.height) / 2;
+    const auto find_at = [&](float offset, std::optional<float> margin) -> std::optional<DelayLabelPosition> {
+        for (const float fraction : kFractions) {
+            const Point on_link = between(start, end, fraction);
+            const Rect plate = timing_plate(canvas, text, on_link + outward * offset);
+            const bool is_crossed = margin && canvas.space.is_crossed(grown(plate, canvas.em(*margin)));
+            if (canvas.space.is_free(plate) && !is_crossed) return DelayLabelPosition{plate, on_link};
+        }
+        return std::nullopt;
+    };
+    for (const Distances& choice : kChoices) {
+        for (const float side : {1.0F, -1.0F}) {
+            const float offset = side * (half_extent + canvas.em(choice.to_own_link));
+            if (const auto position = find_at(offset, choice.to_other_links)) return position;
+        }
+    }
+    return find_at(0, std::nullopt);
+}
+
 // Both directions share one label if they take equally long.
-void draw_own_delay(const StageCanvas& canvas, raft::NodeId from, raft::NodeId to) {
+void draw_own_delay(const StageCanvas& canvas, raft::NodeId from, raft::NodeId to, Scene& labels) {
     const std::optional<sim::Range> delay = own_delay(canvas.world, from, to);
     const bool is_symmetric = delay == own_delay(canvas.world, to, from);
     if (!delay || (is_symmetric && from > to)) return;
     std::string text = milliseconds(*delay);
     if (!is_symmetric) text += " → " + canvas.world.config.names.brief(to);
-    for (const float fraction : {0.5F, 0.4F, 0.6F, 0.3F, 0.7F}) {
-        const Rect plate =
-            timing_plate(canvas, text, between(canvas.layout_of(from).center, canvas.layout_of(to).center, fraction));
-        if (canvas.space.is_free(plate))
-            return draw_timing_plate(canvas, LinkTarget{std::min(from, to), std::max(from, to)}, text, plate);
-    }
+    const auto position =
+        position_beside_link(canvas, text, canvas.layout_of(from).center, canvas.layout_of(to).center);
+    if (!position) return;
+    const LinkTarget link{std::min(from, to), std::max(from, to)};
+    const Stroke stroke{canvas.for_target(link).theme.link, canvas.em(0.07F)};
+    canvas.scene.shapes.emplace_back(Line{position->on_link, position->plate.center(), stroke});
+    canvas.space.add_line(position->on_link, position->plate.center());
+    const StageCanvas on_top{canvas.world,  canvas.view, canvas.theme, canvas.catalog,
+                             canvas.layout, labels,      canvas.space, canvas.themes};
+    draw_timing_plate(on_top, link, text, position->plate);
 }
 
 } // namespace
 
-void draw_timing_labels(const StageCanvas& canvas) {
-    if (canvas.world.config.time_mode == sim::TimeMode::Manual) return;
-    const int nodes = canvas.world.node_count();
-    for (raft::NodeId node = 0; node < nodes && canvas.view.visible.rings; ++node)
+void draw_timeout_labels(const StageCanvas& canvas) {
+    if (canvas.world.config.time_mode == sim::TimeMode::Manual || !canvas.view.visible.rings) return;
+    for (raft::NodeId node = 0; node < canvas.world.node_count(); ++node)
         draw_own_timeout(canvas, node);
-    for (raft::NodeId from = 0; from < nodes && canvas.view.visible.links; ++from) {
-        for (raft::NodeId to = 0; to < nodes; ++to)
-            draw_own_delay(canvas, from, to);
+}
+
+Scene place_delay_labels(const StageCanvas& canvas) {
+    Scene labels;
+    if (canvas.world.config.time_mode == sim::TimeMode::Manual || !canvas.view.visible.links) return labels;
+    for (raft::NodeId from = 0; from < canvas.world.node_count(); ++from) {
+        for (raft::NodeId to = 0; to < canvas.world.node_count(); ++to)
+            draw_own_delay(canvas, from, to, labels);
     }
+    return labels;
 }
 
 } // namespace render

@@ -5,7 +5,10 @@
 
 namespace render {
 
-// Call it after the nodes have been drawn. A link's label is left out if there is no free space for it.
-void draw_timing_labels(const StageCanvas& canvas);
+// Call both after the nodes have been drawn.
+void draw_timeout_labels(const StageCanvas& canvas);
+// Takes the space for the labels of the links, and draws the lines that lead to them. Returns the labels, which belong
+// on top of the messages. One is left out if there is no free space for it.
+Scene place_delay_labels(const StageCanvas& canvas);
 
 } // namespace render

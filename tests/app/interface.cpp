@@ -47,7 +47,7 @@ std::string describe(app::Dialog dialog) {
 }
 
 std::vector<sim::TimedInput> inputs_of(const app::Session& session) {
-    return session.run().inputs(session.position().branch).to_vector();
+    return session.run().inputs(session.branch()).to_vector();
 }
 
 namespace {

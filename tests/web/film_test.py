@@ -1,10 +1,12 @@
-"""Films that the page records. page_test.py runs these tests, too."""
+"""Films and slides that the page makes. page_test.py runs these tests, too."""
 
 import base64
+import io
 import json
 import pathlib
 import subprocess
 import tempfile
+import zipfile
 
 from selenium.webdriver.common.keys import Keys
 
@@ -38,14 +40,18 @@ def open_dialog(page):
     page.settles()
 
 
-def check_saved(page, codec):
-    """Decodes the saved film with ffprobe, and returns its number of frames."""
+def saved_bytes(page):
     address = page.ask("""return new Promise((done) => {
         Object.assign(new FileReader(), { onload: (event) => done(event.target.result) }).readAsDataURL(saved.file);
     })""")
+    return base64.b64decode(address.partition(",")[2])
+
+
+def check_saved(page, codec):
+    """Decodes the saved film with ffprobe, and returns its number of frames."""
     with tempfile.TemporaryDirectory() as folder:
         path = pathlib.Path(folder) / "film"
-        path.write_bytes(base64.b64decode(address.partition(",")[2]))
+        path.write_bytes(saved_bytes(page))
         probe = subprocess.run(
             ["ffprobe", "-v", "warning", "-count_frames", "-show_streams", "-show_format", "-of", "json", path],
             capture_output=True, text=True, check=True)
@@ -112,3 +118,22 @@ def a_film_whose_encoder_fails_is_reported_and_not_saved(page):
     page.press(Keys.ENTER)
     page.notes("out of memory")
     assert not page.ask("return Boolean(window.saved)")
+
+
+@test(link="#scenario=first-election&at=0&lang=en")
+def the_steps_are_downloaded_as_a_zip_file_of_pictures(page):
+    page.ask("""const create = URL.createObjectURL;
+        URL.createObjectURL = (file) => { window.saved = { file }; return create(file); }""")
+    page.click(*MAIN_MENU)
+    move_to(page, "Link, picture or film", Keys.DOWN)
+    page.press(Keys.RIGHT)
+    move_to(page, "Steps as pictures", Keys.UP)
+    page.press(Keys.ENTER)
+    page.settles()
+    move_to(page, "Save", Keys.TAB)
+    page.press(Keys.ENTER)
+    page.until(lambda: page.ask("return Boolean(window.saved)"), "the slides are saved")
+    page.notes("first-election-steps.zip")
+    with zipfile.ZipFile(io.BytesIO(saved_bytes(page))) as archive:
+        assert archive.namelist()[:5] == [f"00{number}.png" for number in range(1, 6)], archive.namelist()
+        assert archive.read("005.png").startswith(b"\x89PNG")

@@ -22,9 +22,8 @@ struct TryChallenge : ScreenAction {};
 struct AddChallengeToAssignment : ScreenAction {};
 
 file::Scenario scenario_until_now(const Session& session) {
-    const history::Run& run = session.run();
-    return {.config = run.config(),
-            .inputs = run.inputs(session.position().branch).until(session.now()).to_vector(),
+    return {.config = session.run().config(),
+            .inputs = session.past().inputs().until(session.now()).to_vector(),
             .until = session.now()};
 }
 

@@ -34,9 +34,7 @@ void store_lesson_draft(TeachingFile& teaching, Document& document, const std::s
     LessonDraft& draft = document.lesson_draft();
     if (draft.key.empty()) draft.key = random_id();
     draft.title = title;
-    file::Scenario run = document.session().scenario();
-    run.now = document.session().now();
-    teaching.lessons[draft.key] = {title, file::write_compactly(run)};
+    teaching.lessons[draft.key] = {title, file::write_compactly(document.session().scenario_with_position())};
     teaching.sync_soon();
 }
 
@@ -58,7 +56,7 @@ Actions continue_lesson_draft(const Workspace& workspace, const std::string& key
     const auto& run = std::get<file::Scenario>(read);
     Document document(run, {}, last.speed_of_next_run());
     document.session().make_undoable();
-    document.session().show_as_saved(run.now.value_or(0));
+    document.session().show_as_saved({run.now.value_or(0), run.now_actions});
     take_over_lesson_draft(teaching, document, key);
     return {PushScreen{std::make_shared<RunScreen>(workspace, std::move(document), nullptr)},
             ShowDialog{PlayDialog::SaveLesson}};

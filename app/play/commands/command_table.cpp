@@ -258,13 +258,15 @@ Outcome open_menu(const CommandState& state) {
     return {{OpenMenu{state.view_state.selected}}};
 }
 
-// Adds a bookmark at this moment, named by its time, or removes the one that is there.
+// Adds a bookmark at this position, named by its time, or removes the one that is there. One that is at another
+// position of the same time moves here.
 Outcome bookmark(const CommandState& state) {
     if (!state.policy().has_bookmarks) return unavailable("keys.why_bookmark_led");
     const sim::Time now = state.session.now();
-    const bool exists = std::ranges::count(state.session.bookmarks(), now, &sim::Bookmark::at) > 0;
-    if (exists) return {{SetBookmark{now, std::nullopt}, ShowNotice{{.key = "save_lesson.bookmark_removed"}}}};
-    Outcome outcome{{SetBookmark{now, seconds_text(now)}}};
+    const sim::Bookmark* existing = state.session.bookmark_at(now);
+    if (existing != nullptr && state.session.is_at(existing->position()))
+        return {{SetBookmark{now, std::nullopt}, ShowNotice{{.key = "save_lesson.bookmark_removed"}}}};
+    Outcome outcome{{SetBookmark{state.session.position(), existing != nullptr ? existing->name : seconds_text(now)}}};
     if (!outcome_of(Command::SaveLesson, state).why_not)
         outcome.actions.emplace_back(ShowNotice{{.key = "save_lesson.bookmark_set"}});
     return outcome;
@@ -282,7 +284,7 @@ Outcome next_branch(const CommandState& state) {
     if (!state.policy().has_branches) return unavailable("keys.why_compare_led");
     const auto tree = branch_tree(state.session, state.lesson != nullptr);
     if (tree.empty()) return unavailable("keys.why_future");
-    const auto current = std::ranges::find(tree, state.session.position().branch, &BranchRow::branch);
+    const auto current = std::ranges::find(tree, state.session.branch(), &BranchRow::branch);
     const bool last = current == tree.end() || current + 1 == tree.end();
     return {{ShowBranch{last ? tree.front().branch : (current + 1)->branch}}};
 }
@@ -307,7 +309,7 @@ Outcome go_to_cause(const CommandState& state) {
     const auto earlier =
         std::ranges::find_if(event.causes, [&](const Sentence& cause) { return cause.at < event.sentence.at; });
     if (earlier == event.causes.end()) return unavailable("keys.why_no_cause");
-    Outcome outcome{{GoTo{earlier->at}}};
+    Outcome outcome{{GoToEvent{earlier->number}}};
     if (earlier->node < state.world.node_count()) {
         outcome.actions.emplace_back(Select{render::NodeTarget{earlier->node}});
     }
@@ -468,6 +470,7 @@ constexpr auto kCommands = std::to_array<CommandInfo>({
     {Command::ShowTimeline, {}, "", "menu.timeline", always<ToggleTimeline>, WorksOnPages},
     {Command::ExportStage, {}, "", "menu.export_stage", open_or_close<Dialog::ExportStage>},
     {Command::Film, {}, "", "menu.film", open_or_close<PlayDialog::Film>},
+    {Command::Slides, {}, "", "menu.slides", open_or_close<PlayDialog::Slides>},
     {Command::EveryMessage, {}, "", "panel.every_message", always<ToggleMinorEvents>},
     {Command::SlowMotion, {}, "", "menu.slow_motion", always<ToggleSlowMotion>},
 });

@@ -101,6 +101,7 @@ enum class Command : std::uint8_t {
     ShowTimeline,
     ExportStage,
     Film,
+    Slides,
     EveryMessage,
     SlowMotion,
 };

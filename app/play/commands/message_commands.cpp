@@ -30,6 +30,21 @@ sim::Time next_change_of_message(const CommandState& state) {
     return sim::kNever;
 }
 
+bool exchange_goes_on(const CommandState& state) {
+    if (state.message == nullptr) return false;
+    const history::MessageJourney& journey = *state.message;
+    if (state.session.now() < journey.ended_at) return true;
+    if (journey.end != history::MessageJourney::End::Received || !journey.next) return false;
+    // The user may have played on, past the next message.
+    const bool is_next_ahead =
+        journey.next->id >= state.world.network.next_id() || state.world.network.find(journey.next->id) != nullptr;
+    if (!is_next_ahead) return false;
+    const raft::Body& body = journey.in_flight.message.body;
+    if (const auto* reply = std::get_if<raft::AppendEntriesReply>(&body)) return !reply->success;
+    if (const auto* reply = std::get_if<raft::InstallSnapshotReply>(&body)) return reply->next_part != 0;
+    return journey.next->is_reply;
+}
+
 CardButton main_card_button(const CommandState& state) {
     const history::MessageJourney& journey = *state.message;
     const sim::Network& network = state.world.network;

@@ -14,6 +14,10 @@ Outcome open_next_message(const CommandState& state);
 // Returns when the open message is next sent, lands or is read, or kNever.
 sim::Time next_change_of_message(const CommandState& state);
 
+// Returns whether the open message is still on its way, or a later message continues its exchange. An exchange ends
+// with a loss, and with any reply except one after which the leader sends the next probe or part.
+bool exchange_goes_on(const CommandState& state);
+
 // The highlighted button of the card. It lets the message land, and then opens the one that continues the exchange.
 struct CardButton {
     std::string_view key; // of its label

@@ -81,12 +81,29 @@ Action step_action(const CommandState& state, bool forward) {
 }
 
 // One step answers what the receiver of the open message does, unless the message is so late that the step could skip a
-// whole election.
+// whole election, or an action comes first.
 bool steps_to_landing(const CommandState& state) {
     if (state.message == nullptr || state.world.network.find(state.message->in_flight.id) == nullptr) return false;
     if (state.world.config.time_mode == sim::TimeMode::Manual) return state.session.waits_for_user();
+    if (state.session.next_input_time() <= state.message->landed_at) return false;
     const sim::Time max_wait = std::max(sim::election_timeouts(state.world).min, state.world.config.timing.latency.max);
     return state.message->landed_at - state.session.now() <= max_wait;
+}
+
+// Returns whether the next press opens the message that continues the exchange. It does not pass an action on the way.
+bool steps_to_next_message(const CommandState& state) {
+    if (!exchange_goes_on(state) || state.session.now() < state.message->ended_at) return false;
+    const history::MessageJourney::Next& next = *state.message->next;
+    return next.id < state.world.network.next_id() || next.sent < state.session.next_input_time();
+}
+
+Outcome step_forward(const CommandState& state) {
+    const Session& session = state.session;
+    const auto manual = manual_mode(state);
+    if (manual && session.waits_for_user()) return trigger_if_any(*manual, 0, state.view_state);
+    const bool has_more = session.has_later_inputs() || sim::next_due(state.world) != sim::kNever;
+    if (!has_more) return unavailable("keys.why_quiet");
+    return {{step_action(state, /*forward=*/true)}};
 }
 
 template <class Target>
@@ -103,22 +120,23 @@ Outcome play_or_pause(const CommandState& state) {
 }
 
 Outcome next_event(const CommandState& state) {
-    if (steps_to_landing(state)) return {main_card_button(state).actions};
-    const Session& session = state.session;
-    const auto manual = manual_mode(state);
-    if (manual && session.waits_for_user()) return trigger_if_any(*manual, 0, state.view_state);
-    const bool has_more = session.has_input_after(session.now()) || sim::next_due(state.world) != sim::kNever;
-    if (!has_more) return unavailable("keys.why_quiet");
-    return {{step_action(state, /*forward=*/true)}};
+    if (steps_to_landing(state) || steps_to_next_message(state)) return {main_card_button(state).actions};
+    Outcome outcome = step_forward(state);
+    // The card would stay behind, and contradict the captions that follow.
+    if (state.message != nullptr && !exchange_goes_on(state)) {
+        outcome.actions.insert(outcome.actions.begin(), OpenMessage{});
+        outcome.why_not.reset();
+    }
+    return outcome;
 }
 
 Outcome previous_event(const CommandState& state) {
-    if (state.session.now() == 0) return unavailable("keys.why_start");
+    if (state.session.is_at(sim::kStartOfRun)) return unavailable("keys.why_start");
     return {{step_action(state, /*forward=*/false)}};
 }
 
 Outcome step_to(StepKind kind, const CommandState& state, bool forward) {
-    if (!forward && state.session.now() == 0) return unavailable("keys.why_start");
+    if (!forward && state.session.is_at(sim::kStartOfRun)) return unavailable("keys.why_start");
     if (kind != StepKind::Message) {
         return {{RememberStepKind{kind}, go_to_event(static_cast<history::EventKind>(kind), forward)}};
     }
@@ -129,13 +147,13 @@ Outcome step_to(StepKind kind, const CommandState& state, bool forward) {
 
 Outcome go_to_start(const CommandState& state) {
     if (!state.policy().controls_time) return {{GoToStep{0}}};
-    return state.session.now() > 0 ? Outcome{{GoToStart{}}} : unavailable("keys.why_start");
+    return state.session.is_at(sim::kStartOfRun) ? unavailable("keys.why_start") : Outcome{{GoToStart{}}};
 }
 
 Outcome go_to_end(const CommandState& state) {
     if (!state.policy().controls_time) return {{GoToStep{state.lesson->lesson().steps.size() - 1}}};
     Outcome outcome{{GoToEnd{}}}; // GoToEnd also pauses a run that is playing at its end
-    if (state.session.end() == state.session.now()) outcome.why_not = unavailable("keys.why_end").why_not;
+    if (state.session.is_at(state.session.end())) outcome.why_not = unavailable("keys.why_end").why_not;
     return outcome;
 }
 

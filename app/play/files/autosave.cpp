@@ -321,6 +321,7 @@ std::optional<FileProblem> Autosave::close(const Session& session) {
     if (!records(session)) return std::nullopt;
     file::Scenario scenario = session.scenario();
     scenario.until = session.now();
+    scenario.now_actions = session.position().actions;
     return write(scenario);
 }
 
@@ -374,7 +375,7 @@ std::optional<FileProblem> Autosave::save(const Session& session) {
     }
     // The change was a pure append if there was exactly one change since the last call and the same input sequence grew
     // by one.
-    const sim::InputSequence inputs = session.run().inputs(session.position().branch);
+    const sim::InputSequence inputs = session.run().inputs(session.branch());
     const bool appended = session.identity() == inputs_identity_ && session.version() == version_ + 1 &&
                           inputs.size() == writer_.input_count() + 1;
     const bool starts_group = inputs.size() < 2 || inputs[inputs.size() - 2].at < inputs.back().at;

@@ -15,6 +15,7 @@
 #include "raft/file/import/foreign_log.h"
 #include "raft/file/import/misspelt_keys.h"
 #include "raft/file/import/trace_json.h"
+#include "raft/file/text/field.h"
 #include "raft/file/text/splitter.h"
 #include "raft/file/text/text_encoding.h"
 #include "raft/lesson/lesson_json.h"
@@ -61,6 +62,15 @@ Loaded scenario_of(std::variant<file::ImportedRun, file::TraceFileProblem> impor
     return std::get<file::ImportedRun>(std::move(imported)).scenario;
 }
 
+// Returns the problem of a text that is no run. The reader of runs takes a lecture plan for a broken trace.
+file::Problem problem_of_run(std::string_view text, file::Problem problem) {
+    const auto parsed = file::parse_json(text);
+    file::FirstProblem ignored;
+    const file::Fields root(file::Field(std::get_if<file::JsonValue>(&parsed), "", ignored));
+    if (!root["lecture"].present()) return problem;
+    return {"line 1", "begins a lecture plan, which only the page Teach opens, expected a run"};
+}
+
 // Reads as much as is needed to open a file: all of it, or only the first line of an event file if that line holds the
 // run. "-" is standard input. If the file cannot be read, the problem's `location` is "reading".
 std::variant<std::string, file::Problem> read_for_opening(const std::string& path) {
@@ -76,8 +86,11 @@ std::variant<file::Scenario, file::Problem> load_scenario(const std::string& pat
     if (is_folder(path)) return scenario_of(import_paths({&path, 1}, std::nullopt, misspelt), path);
     const auto text = read_for_opening(path);
     if (const auto* problem = std::get_if<file::Problem>(&text)) return *problem;
-    if (misspelt == MisspeltKeys::Refuse) return raftarium::parse_run_strictly(std::get<std::string>(text));
-    return raftarium::parse_run(std::get<std::string>(text));
+    const auto& contents = std::get<std::string>(text);
+    Loaded loaded =
+        misspelt == MisspeltKeys::Refuse ? raftarium::parse_run_strictly(contents) : raftarium::parse_run(contents);
+    if (auto* problem = std::get_if<file::Problem>(&loaded)) return problem_of_run(contents, std::move(*problem));
+    return loaded;
 }
 
 std::variant<file::ImportedRun, file::TraceFileProblem> import_paths(std::span<const std::string> paths,
@@ -145,7 +158,7 @@ OpenedFile open_contents(std::string_view text, const std::string& path, Feature
     auto parsed = raftarium::parse_run(text);
     if (auto* problem = std::get_if<file::Problem>(&parsed)) {
         const auto opening = find_opening(features, &FileTypes::from_unknown_text, text, path);
-        if (!opening) return std::move(*problem);
+        if (!opening) return problem_of_run(text, std::move(*problem));
         if (const auto* action = std::get_if<Action>(&*opening)) return *action;
         return std::get<file::Problem>(*opening);
     }

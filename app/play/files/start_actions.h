@@ -21,7 +21,7 @@ struct OpenPlay : ScreenAction {
     std::string run_before_reload; // a scenario file; may be empty
 };
 struct PauseAt : ScreenAction { // A lesson ignores this.
-    sim::Time at = 0;
+    sim::Position position;
 };
 struct AddRecentFile : ScreenAction { // Ignores an empty path, standard input and shipped files.
     std::string path;

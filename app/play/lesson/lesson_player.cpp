@@ -181,7 +181,7 @@ void LessonPlayer::choose(Session& session, std::size_t choice) {
 // The user's changes go to a new branch, which does not contain the lesson's later inputs.
 void LessonPlayer::take_over(Session& session) {
     if (taken_over()) return;
-    return_point_ = ReturnPoint{session.position(), session.playing(), session.speed()};
+    return_point_ = ReturnPoint{session.branch_position(), session.playing(), session.speed()};
     // Time keeps running unless the user paused the step.
     const bool keeps_playing = session.playing() || phase_ != Phase::Playing;
     session.show_new_branch();
@@ -194,9 +194,9 @@ void LessonPlayer::return_to_lesson(Session& session) {
     const ReturnPoint before = *return_point_;
     return_point_.reset();
     since_automatic_change_ = kInfiniteSeconds;
-    if (!session.undo_history().empty()) user_branch_ = UserBranch{*episode_, session.position()};
-    if (episode_ != compiled_step().episode) show_episode(session, compiled_step().episode, before.position.at);
-    session.show(before.position);
+    if (!session.undo_history().empty()) user_branch_ = UserBranch{*episode_, session.branch_position()};
+    if (episode_ != compiled_step().episode) show_episode(session, compiled_step().episode, before.origin.position.at);
+    session.show(before.origin);
     session.stop_at(compiled_step().end);
     session.set_playing(before.playing);
     session.apply(SetSpeed{before.speed});
@@ -204,10 +204,10 @@ void LessonPlayer::return_to_lesson(Session& session) {
 
 void LessonPlayer::resume_branch(Session& session, const UserBranch& branch) {
     if (taken_over()) return;
-    return_point_ = ReturnPoint{session.position(), session.playing(), session.speed()};
-    if (episode_ != branch.episode) show_episode(session, branch.episode, branch.position.at);
-    session.show(branch.position);
-    session.make_undoable(lesson_input_count(session.run(), branch.position.branch));
+    return_point_ = ReturnPoint{session.branch_position(), session.playing(), session.speed()};
+    if (episode_ != branch.episode) show_episode(session, branch.episode, branch.left_at.position.at);
+    session.show(branch.left_at);
+    session.make_undoable(lesson_input_count(session.run(), branch.left_at.branch));
     session.apply(SetSpeed{std::max(session.speed(), user_speed_)});
 }
 
@@ -217,15 +217,15 @@ std::optional<Notice> LessonPlayer::apply(Session& session, const SessionAction&
         // Branch 0 is shown by the lesson itself.
         if (request->branch == kLessonBranch || !session.run().has(request->branch)) return std::nullopt;
         if (taken_over()) return session.apply(action);
-        resume_branch(session, {*episode_, {request->branch, session.last_time_on(request->branch)}});
+        resume_branch(session, {*episode_, {request->branch, session.last_position_on(request->branch)}});
         return std::nullopt;
     }
     if (const auto* request = std::get_if<DeleteBranch>(&action)) {
         // Do not delete the current branch: the session would then show the lesson's own branch.
         const auto deleted = session.run().with_descendants(request->branch);
-        if (!taken_over() || std::ranges::binary_search(deleted, session.position().branch)) return std::nullopt;
+        if (!taken_over() || std::ranges::binary_search(deleted, session.branch())) return std::nullopt;
         const bool deletes_user_branch = user_branch_ && user_branch_->episode == *episode_ &&
-                                         std::ranges::binary_search(deleted, user_branch_->position.branch);
+                                         std::ranges::binary_search(deleted, user_branch_->left_at.branch);
         if (deletes_user_branch) user_branch_.reset();
     }
     if (taken_over()) return session.apply(action);

@@ -104,7 +104,7 @@ class LessonPlayer {
     struct UserBranch {
         // An episode is a series of steps that play the same run.
         std::size_t episode = 0;
-        history::BranchTime position;
+        BranchPosition left_at;
     };
     const std::optional<UserBranch>& user_branch() const { return user_branch_; }
     // Switches back to such a branch. Possible at any step.
@@ -130,7 +130,7 @@ class LessonPlayer {
   private:
     // Where the lesson resumes after the user's own branch.
     struct ReturnPoint {
-        history::BranchTime position;
+        BranchPosition origin;
         bool playing = false;
         double speed = 0;
     };

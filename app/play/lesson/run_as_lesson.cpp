@@ -11,6 +11,7 @@
 #include "raft/file/scenario/input_json.h"
 #include "raft/file/text/numbers.h"
 #include "raft/file/text/typed_text.h"
+#include "raft/history/run.h"
 #include "raft/lesson/lesson.h"
 #include "raft/sim/cursor.h"
 
@@ -19,11 +20,39 @@ namespace {
 
 using file::Json;
 
+bool have_same_nodes(const sim::World& a, const sim::World& b) {
+    return std::ranges::equal(a.servers, b.servers, [](const sim::Server& first, const sim::Server& second) {
+        return first.up == second.up && first.node == second.node;
+    });
+}
+
+// A step of a lesson ends with all inputs of its last time. So the actions that follow a bookmark at its own time are
+// put a microsecond later. That changes their random draws, and is not done if a later bookmark would show other nodes.
+std::vector<sim::TimedInput> inputs_apart_from_bookmarks(const file::Scenario& scenario,
+                                                         const std::vector<sim::Bookmark>& bookmarks) {
+    std::vector<sim::TimedInput> inputs = file::current_inputs(scenario);
+    history::Run original(scenario.config, inputs);
+    for (auto bookmark = bookmarks.begin(); bookmark != bookmarks.end(); ++bookmark) {
+        if (bookmark->actions == sim::kAllActions) continue;
+        original.at(bookmarks.back().at);
+        std::vector<sim::TimedInput> delayed = inputs;
+        const std::size_t end = original.inputs(0).count_until(bookmark->at);
+        for (std::size_t i = original.inputs_applied_at(0, bookmark->position()); i < end; ++i)
+            ++delayed[i].at;
+        history::Run changed(scenario.config, delayed);
+        const auto shows_the_same = [&](const sim::Bookmark& later) {
+            return have_same_nodes(original.at(later.at), changed.at(later.at));
+        };
+        if (std::all_of(std::next(bookmark), bookmarks.end(), shows_the_same)) inputs = std::move(delayed);
+    }
+    return inputs;
+}
+
 // A lesson reports an input without an effect as an error, so these are left out.
-std::vector<sim::TimedInput> effective_inputs(const file::Scenario& run, sim::Time until) {
-    const std::vector<sim::TimedInput> inputs = file::current_inputs(run);
+std::vector<sim::TimedInput> effective_inputs(const sim::Config& config, const std::vector<sim::TimedInput>& inputs,
+                                              sim::Time until) {
     std::vector<sim::TimedInput> effective;
-    sim::Cursor cursor(run.config);
+    sim::Cursor cursor(config);
     for (std::size_t next = 0; next < inputs.size() && inputs[next].at <= until; ++next) {
         cursor.play(sim::InputSequence(inputs).first(next), inputs[next].at);
         if (sim::has_effect(cursor.world(), inputs[next].input)) effective.push_back(inputs[next]);
@@ -75,7 +104,8 @@ bool has_named_bookmark(const std::vector<sim::Bookmark>& bookmarks) {
 std::string write_run_as_lesson(const file::Scenario& run, const std::string& title, const std::string& language) {
     std::vector<sim::Bookmark> bookmarks = run.bookmarks;
     std::erase_if(bookmarks, [](const sim::Bookmark& bookmark) { return step_text_of(bookmark).empty(); });
-    const std::vector<sim::TimedInput> inputs = effective_inputs(run, bookmarks.back().at);
+    const std::vector<sim::TimedInput> inputs =
+        effective_inputs(run.config, inputs_apart_from_bookmarks(run, bookmarks), bookmarks.back().at);
     sim::Time now = lesson_start(bookmarks.front().at, inputs);
     const Json world = lesson_world_json(
         {.config = run.config, .inputs = sim::InputSequence(inputs).until(now).to_vector(), .until = now});

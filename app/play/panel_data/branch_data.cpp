@@ -22,7 +22,7 @@ std::vector<history::BranchId> other_branch_ids(const Session& session, bool in_
     std::vector<history::BranchId> branches;
     const history::Run& run = session.run();
     for (history::BranchId id = run.branch_count(); id-- > 0;) {
-        if (id == session.position().branch || !run.has(id)) continue;
+        if (id == session.branch() || !run.has(id)) continue;
         if (is_distinct(run, id, in_lesson)) branches.push_back(id);
     }
     return branches;
@@ -54,6 +54,8 @@ std::string name_by_user_action(const history::Run& run, history::BranchId id, c
     std::size_t first_new = shared;
     while (first_new < inputs.size() && has_input(parent, inputs[first_new]))
         ++first_new;
+    // The branch may repeat an action that the parent has once at that time.
+    if (first_new == inputs.size() && shared == parent.size()) first_new = shared;
     const bool omitted = first_new == inputs.size();
     const sim::InputSequence& source = omitted ? parent : inputs;
     const std::size_t index = omitted ? shared : first_new;
@@ -78,7 +80,7 @@ std::vector<NamedBranch> other_branches(const Session& session, bool in_lesson, 
 std::optional<history::BranchId> default_comparison_branch(const Session& session) {
     // The lesson's own branch is a candidate too. Branches without actions are not, because they equal their parents.
     const std::vector<history::BranchId> branches = other_branch_ids(session, /*in_lesson=*/false);
-    for (auto parent = session.run().branch(session.position().branch).parent; parent;
+    for (auto parent = session.run().branch(session.branch()).parent; parent;
          parent = session.run().branch(*parent).parent) {
         if (std::ranges::find(branches, *parent) != branches.end()) return parent;
     }
@@ -101,7 +103,7 @@ std::string event_title(const history::History& history, std::optional<std::uint
 Comparison comparison_of(const Session& session, history::BranchId other, const sim::World& world, bool caught_up,
                          const render::Catalog& catalog) {
     const history::Run& run = session.run();
-    const history::BranchTime position = session.position();
+    const history::BranchTime position{session.branch(), session.now()};
     Comparison comparison{.branch = other,
                           .current_name = branch_name(run, position.branch, catalog),
                           .other_name = branch_name(run, other, catalog),

@@ -28,10 +28,10 @@ bool is_overtaken(const history::History& history, sim::Time stop, sim::Time now
 // Returns the latest win or commit up to `stop`, provided that in all stops since, other nodes only learn of it.
 std::optional<sim::Time> standing_decision(const history::Stops& stops, sim::Time stop) {
     using enum history::StopKind;
-    for (std::optional<sim::Time> at = stop; at; at = stops.before(*at)) {
-        const history::Stops::Contents contents = stops.contents_at(*at);
+    for (std::optional<sim::Position> position = stop; position; position = stops.before(*position)) {
+        const history::Stops::Contents contents = stops.contents_at(position->at);
         if (contents.action != 0) break;
-        if (contents.kind == Elected || contents.kind == Commits) return at;
+        if (contents.kind == Elected || contents.kind == Commits) return position->at;
         if (contents.kind != Follows && contents.kind != Concedes && contents.kind != LearnsCommit) break;
     }
     return std::nullopt;

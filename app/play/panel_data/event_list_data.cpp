@@ -55,20 +55,31 @@ bool has_stories(const EventListView& view) {
     return !view.every_message && view.world != nullptr && sim::Capabilities(*view.world).knows_all_events();
 }
 
+history::RowsAround rows_of(const history::History& history, const EventListView& view) {
+    if (view.every_message) return moments_around(history, view.now, view.limits);
+    return history::rows_around(history.highlights(), view.now, view.limits.before, view.limits.after, view.expanded);
+}
+
+// Appends the row of the current time once more, for its actions that are still to come, and then the later rows.
+void add_pending_rows(history::RowsAround& rows, const history::History& whole, const EventListView& view) {
+    rows.rows.push_back({.from = view.now, .to = view.now, .count = 1});
+    const history::RowsAround all = rows_of(whole, view);
+    rows.rows.insert(rows.rows.end(), all.rows.begin() + static_cast<std::ptrdiff_t>(all.past), all.rows.end());
+    rows.rows.resize(std::min(rows.rows.size(), rows.past + view.limits.after));
+}
+
 EventListPlan plan_event_list(const history::History& history, const EventListView& view,
                               const render::Catalog& catalog) {
-    history::RowsAround rows;
-    if (view.every_message) {
-        rows = moments_around(history, view.now, view.limits);
-    } else {
-        rows =
-            history::rows_around(history.highlights(), view.now, view.limits.before, view.limits.after, view.expanded);
-    }
+    history::RowsAround rows = rows_of(history, view);
     // Without later rows, the later part of the current row is dropped too.
     if (view.limits.after == 0) rows.rows.resize(rows.past);
+    const bool has_pending_row =
+        view.limits.after > 0 && view.whole_history != nullptr && view.whole_history != &history;
+    if (has_pending_row) add_pending_rows(rows, *view.whole_history, view);
 
     EventListPlan plan{.inputs_identity = history.identity(),
                        .rows = std::move(rows),
+                       .has_pending_row = has_pending_row,
                        .headings = {},
                        .language = std::string(view.language),
                        .every_message = view.every_message,
@@ -91,6 +102,13 @@ std::uint64_t listed_row_id(const history::EventRow& row) {
     return 2 * static_cast<std::uint64_t>(row.from) + (is_heartbeats ? 1 : 0);
 }
 
+// Makes a row for one moment, or a part of it, from these sentences.
+void set_sentences(ListedEvent& row, std::vector<Sentence> sentences) {
+    row.sentences = std::move(sentences);
+    row.details = other_titles_of(row.sentences);
+    if (!row.sentences.empty()) row.event = row.sentences.back().number;
+}
+
 ListedEvent make_row(const history::History& history, const history::EventRow& row, bool every_message,
                      const render::Catalog& catalog) {
     ListedEvent event{.id = listed_row_id(row), .at = row.to, .is_heartbeats = row.count == 0};
@@ -103,8 +121,7 @@ ListedEvent make_row(const history::History& history, const history::EventRow& r
     if (every_message) {
         MomentText text = text_of_moment(history, row.from, /*include_minor=*/true, catalog);
         event.weight = text.has_input ? ListedEvent::Weight::Heavy : ListedEvent::Weight::Normal;
-        event.sentences = std::move(text.sentences);
-        event.details = std::move(text.other_titles);
+        set_sentences(event, std::move(text.sentences));
         return event;
     }
     const history::Highlights& highlights = history.highlights();
@@ -115,9 +132,9 @@ ListedEvent make_row(const history::History& history, const history::EventRow& r
     event.weight = text.has_input ? ListedEvent::Weight::Heavy : ListedEvent::Weight::Normal;
     if (row.count > 1 && !is_load_entry) {
         event.sentences = {sentence_of_grouped_row(history, row, text, catalog)};
+        event.event = highlights.all()[row.first + row.count - 1].number;
     } else {
-        event.sentences = std::move(text.sentences);
-        event.details = std::move(text.other_titles);
+        set_sentences(event, std::move(text.sentences));
     }
     if ((first.is(history::EventKind::Commit) && !replicates_load) || first.wins_election)
         event.weight = ListedEvent::Weight::Heavy;
@@ -143,15 +160,54 @@ void add_later_lines(EventListData& data, const history::ExpandedRows& expanded,
         data.lines.push_back(data.rows[i]);
 }
 
-EventListData build_list(const history::History& history, const EventListPlan& plan, const sim::World* world,
+// Returns the row of what the actions that are still to come add to this time.
+ListedEvent pending_row(const history::History& past, const history::History& whole, bool every_message,
+                        const render::Catalog& catalog) {
+    const sim::Time now = past.known_until();
+    std::vector<Sentence> sentences = text_of_moment(whole, now, /*include_minor=*/true, catalog).sentences;
+    std::erase_if(sentences, [&](const Sentence& sentence) {
+        const auto [page, record] = whole.event(sentence.number);
+        const bool is_listed =
+            every_message || record.kind == history::Record::Kind::Input || !history::is_minor(page, record);
+        return sentence.number <= past.event_count() || !is_listed;
+    });
+    // No row of heartbeats begins at the time of an action, so its id is free.
+    ListedEvent row{.id = listed_row_id({.from = now}), .at = now, .weight = ListedEvent::Weight::Heavy};
+    set_sentences(row, std::move(sentences));
+    return row;
+}
+
+// The events of a moment without a row get a line while the run is paused there.
+void add_line_of_minor_events(EventListData& data, const history::History& history, sim::Time at,
+                              const render::Catalog& catalog) {
+    ListedEvent line{.id = listed_row_id({.from = at, .count = 1}), .at = at, .weight = ListedEvent::Weight::Quiet};
+    set_sentences(line, text_of_moment(history, at, /*include_minor=*/true, catalog).sentences);
+    if (line.sentences.empty()) return;
+    for (Sentence& sentence : line.sentences) {
+        sentence.detail.clear();
+        sentence.citation.clear();
+    }
+    line.details.clear();
+    data.current_line = data.lines.size();
+    data.lines.push_back(std::move(line));
+}
+
+EventListData build_list(const history::History& history, const EventListPlan& plan, const EventListView& view,
                          const render::Catalog& catalog) {
     EventListData data{.rows = {}, .past_count = plan.rows.past};
-    for (const history::EventRow& row : plan.rows.rows)
-        data.rows.push_back(make_row(history, row, plan.every_message, catalog));
+    for (const history::EventRow& row : plan.rows.rows) {
+        if (!plan.has_pending_row || data.rows.size() < data.past_count) {
+            data.rows.push_back(make_row(history, row, plan.every_message, catalog));
+        } else if (data.rows.size() == data.past_count) {
+            data.rows.push_back(pending_row(history, *view.whole_history, plan.every_message, catalog));
+        } else {
+            data.rows.push_back(make_row(*view.whole_history, row, plan.every_message, catalog));
+        }
+    }
     for (std::size_t i = 0; i < plan.headings.size(); ++i)
         data.rows[i].heading = plan.headings[i];
     if (plan.has_stories) {
-        add_story_lines(data, std::span(plan.rows.rows).first(data.past_count), history, *world, plan.expanded,
+        add_story_lines(data, std::span(plan.rows.rows).first(data.past_count), history, *view.world, plan.expanded,
                         catalog);
     } else {
         for (std::size_t i = 0; i < data.past_count; ++i) {
@@ -159,13 +215,9 @@ EventListData build_list(const history::History& history, const EventListPlan& p
             data.current_line = i;
         }
     }
+    if (plan.detailed_at >= 0) add_line_of_minor_events(data, history, plan.detailed_at, catalog);
     data.past_line_count = data.lines.size();
     add_later_lines(data, plan.expanded, catalog);
-    // Minor events are listed under the current line. If newer lines follow it, they would be out of order.
-    if (plan.detailed_at < 0 || data.current_line + 1 != data.past_line_count) return data;
-    for (const Sentence& sentence :
-         text_of_moment(history, plan.detailed_at, /*include_minor=*/true, catalog).sentences)
-        data.lines[data.current_line].details.push_back(seconds_text(sentence.at) + "  " + sentence.title);
     return data;
 }
 
@@ -187,7 +239,7 @@ const EventListData& list_events(EventListCache& cache, const history::History& 
     if (source == cache.planned_for) return cache.value();
     cache.planned_for = std::move(source);
     EventListPlan plan = plan_event_list(history, view, catalog);
-    return cache.get(plan, [&] { return build_list(history, plan, view.world, catalog); });
+    return cache.get(plan, [&] { return build_list(history, plan, view, catalog); });
 }
 
 } // namespace app

@@ -26,9 +26,10 @@ namespace app {
 struct ListedEvent {
     enum class Weight { Quiet, Normal, Heavy };
 
-    std::uint64_t id = 0; // stable for the lifetime of the row
-    sim::Time at = 0;     // a click goes there: the last time of a row, or since when the line of a story is true
-    std::string heading;  // of the period that starts with this row; may be empty
+    std::uint64_t id = 0;    // stable for the lifetime of the row
+    sim::Time at = 0;        // the last time of a row, or since when the line of a story is true
+    std::uint64_t event = 0; // the one at that time to which a click goes, and which "Why?" explains; 0: there is none
+    std::string heading;     // of the period that starts with this row; may be empty
     std::vector<Sentence> sentences;
     std::vector<std::string> details; // other events at the same time
     bool always_shows_details = false;
@@ -62,18 +63,21 @@ struct EventListView {
     RowLimits limits = {};
     bool paused = false;               // if true, even the minor events of the current moment are listed
     const sim::World* world = nullptr; // at `now`; stories need it
+    // If the history ends before some actions of `now` (Session::past()), the later rows come from this one.
+    const history::History* whole_history = nullptr;
 };
 
 // Determines which rows the list has. Their texts stay the same as long as the plan does.
 struct EventListPlan {
     history::Identity inputs_identity;
     history::RowsAround rows;
+    bool has_pending_row = false;      // the first later row has the actions of the current time that are still to come
     std::vector<std::string> headings; // of the rows up to now; an empty string means no heading
     std::string language;
     bool every_message = false;
     bool has_stories = false;
     history::ExpandedRows expanded;
-    sim::Time detailed_at = -1;    // all events at this time are listed below the current line; -1: none
+    sim::Time detailed_at = -1;    // all events at this time are listed in a line of their own; -1: none
     std::uint64_t event_count = 0; // set at the end of the known history, where more may still happen at the same time
 
     friend bool operator==(const EventListPlan&, const EventListPlan&) = default;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "app/play/text/event_list_text.h"
 #include "app/play/text/event_story_text.h"
 
 namespace app {
@@ -64,7 +65,7 @@ class StoryCollector {
 
     // Adds the current sentence to the story, or to a new one if `story` is null.
     EventStory& add_step(EventStory* story, StoryKind kind) {
-        if (story == nullptr) story = &stories_.emplace_back(EventStory{.kind = kind, .start = range_.from});
+        if (story == nullptr) story = &stories_.emplace_back(EventStory{.kind = kind});
         story->steps.push_back(step_);
         newest_ = static_cast<std::size_t>(story - stories_.data());
         return *story;
@@ -80,11 +81,13 @@ class StoryCollector {
         return nullptr;
     }
 
-    // The sentences of one row that belong to no story share a line.
+    // The sentences of one row that belong to no story share a line, unless an action or a story comes between them.
     void add_to_other() {
         EventStory* other = recent(StoryKind::Other);
-        const bool is_same_row = other != nullptr && other->steps.back().row == step_.row;
-        add_step(is_same_row ? other : nullptr, StoryKind::Other);
+        const bool continues_line =
+            other != nullptr && other == &stories_[newest_] && other->steps.back().row == step_.row &&
+            history_.position_of(other->steps.back().event) == history_.position_of(step_.event);
+        add_step(continues_line ? other : nullptr, StoryKind::Other);
     }
 
     // Returns false if the sentence needs a line of its own, because it belongs to no story or must not be overlooked.
@@ -112,11 +115,12 @@ class StoryCollector {
         using enum NodeEventKind;
         const raft::NodeEvent event = page.node_event_of(record);
         switch (event.kind) {
-            case RequestsPreVotes: add_campaign(event.term + 1).candidates.insert(record.node); return true;
-            case StartsElection: add_campaign(event.term).candidates.insert(record.node); return true;
+            case RequestsPreVotes: add_campaign(nullptr, record.node, event.term + 1); return true;
+            case StartsElection: add_candidacy(record.node, event.term); return true;
             case BecomesLeader: add_win(event.term, record.node); return true;
-            case GrantsVote:
-            case CountsVote: return add_if_known(election_in(event.term));
+            case GrantsVote: return add_if_known(campaign_in(event.term, event.peer));
+            case CountsVote:
+            case CountsRefusal: return add_if_known(campaign_in(event.term, record.node));
             case RefusesVote:
             case GrantsPreVote:
             case RefusesPreVote:
@@ -161,12 +165,24 @@ class StoryCollector {
 
     // --- Elections ---
 
-    // Returns the newest election of the term, or nullptr.
-    EventStory* election_in(raft::Term term) {
+    // Each candidate of a term has a story of its own. Returns the newest of this candidate, or nullptr.
+    EventStory* campaign_in(raft::Term term, raft::NodeId candidate) {
         for (auto story = stories_.rbegin(); story != stories_.rend(); ++story) {
-            if (story->kind == StoryKind::Election && story->term == term) return &*story;
+            const bool is_of_term = story->kind == StoryKind::Election && story->term == term;
+            if (is_of_term && story->candidates.contains(candidate)) return &*story;
         }
         return nullptr;
+    }
+
+    // Returns the story of the term's winner, or else the newest one of the term, or nullptr.
+    EventStory* election_in(raft::Term term) {
+        EventStory* newest = nullptr;
+        for (auto story = stories_.rbegin(); story != stories_.rend(); ++story) {
+            if (story->kind != StoryKind::Election || story->term != term) continue;
+            if (story->leader != raft::kNobody) return &*story;
+            if (newest == nullptr) newest = &*story;
+        }
+        return newest;
     }
 
     // Returns the newest story in which the node is a candidate, or nullptr. Futile elections, whose candidates cannot
@@ -181,12 +197,25 @@ class StoryCollector {
         return nullptr;
     }
 
-    void add_win(raft::Term term, raft::NodeId winner) {
-        EventStory* election = election_in(term);
-        // If a rule is disabled, a term may have two winners, and each gets a line.
-        const bool has_winner = election != nullptr && election->leader != raft::kNobody;
-        EventStory& story = add_step(has_winner ? nullptr : election, StoryKind::Election);
+    // Adds the current sentence to the campaign, or to a new one if `campaign` is null.
+    EventStory& add_campaign(EventStory* campaign, raft::NodeId candidate, raft::Term term) {
+        EventStory& story = add_step(campaign, StoryKind::Election);
         story.term = term;
+        story.candidates = {candidate};
+        return story;
+    }
+
+    void add_candidacy(raft::NodeId candidate, raft::Term term) {
+        // Only a round of Pre-Vote is continued. With a flaw, a node may be a candidate twice in one term.
+        EventStory* earlier = campaign_in(term, candidate);
+        const bool is_pre_vote = earlier != nullptr && earlier->outcome_event == 0;
+        add_campaign(is_pre_vote ? earlier : nullptr, candidate, term).outcome_event = step_.event;
+    }
+
+    void add_win(raft::Term term, raft::NodeId winner) {
+        EventStory* campaign = campaign_in(term, winner);
+        const bool has_won_before = campaign != nullptr && campaign->leader != raft::kNobody;
+        EventStory& story = add_campaign(has_won_before ? nullptr : campaign, winner, term);
         story.leader = winner;
         story.outcome_event = step_.event;
     }
@@ -194,17 +223,13 @@ class StoryCollector {
     void add_futile_elections() {
         EventStory& story = add_step(recent(StoryKind::FutileElections), StoryKind::FutileElections);
         for (std::size_t i = 0; i < range_.count; ++i) {
-            if (highlight(i).starts_election || highlight(i).starts_pre_vote)
-                story.candidates.insert(highlight(i).node);
+            const history::Highlight& moment = highlight(i);
+            const bool is_campaign = moment.starts_election || moment.starts_pre_vote;
+            if (is_campaign || story.last_campaign_event == 0) story.last_campaign_event = moment.number;
+            if (!is_campaign || story.candidates.contains(moment.node)) continue;
+            story.candidates.insert(moment.node);
+            story.outcome_event = moment.number;
         }
-    }
-
-    EventStory& add_campaign(raft::Term term) {
-        EventStory* election = election_in(term);
-        const bool is_over = election != nullptr && election->leader != raft::kNobody && !is_recent(*election);
-        EventStory& story = add_step(is_over ? nullptr : election, StoryKind::Election);
-        story.term = term;
-        return story;
     }
 
     // A new term belongs to the story of its election while that is recent. If the node learns of the term only later,
@@ -213,7 +238,8 @@ class StoryCollector {
         const auto& lane = history_.outline().lane(record.node);
         const auto span = std::ranges::lower_bound(lane, record.at, {}, &history::RoleSpan::from);
         const bool was_leader = span != lane.begin() && (span - 1)->role == raft::Role::Leader;
-        EventStory* election = election_in(record.term);
+        EventStory* election = record.peer < raft::kMaxNodes ? campaign_in(record.term, record.peer) : nullptr;
+        if (election == nullptr) election = election_in(record.term);
         if (was_leader && record.is(NodeEventKind::StepsDown)) {
             add_step(nullptr, StoryKind::StepDown).leader = record.node;
         } else if (election != nullptr && is_recent(*election)) {
@@ -306,8 +332,9 @@ class StoryCollector {
 
     void add_removal(const raft::NodeEvent& event, const Record& record) {
         EventStory& repair = add_repair(event.peer);
-        repair.overwritten = repair.overwritten.union_with(nodes_of_row(record.node, &history::Highlight::node));
-        repair.outcome_event = step_.event;
+        const raft::NodeSet nodes = nodes_of_row(record.node, &history::Highlight::node);
+        if (!nodes.without(repair.overwritten).empty()) repair.outcome_event = step_.event;
+        repair.overwritten = repair.overwritten.union_with(nodes);
     }
 
     // Adds the event to the story of its entry, or to a repair if the entry arrives late. Returns false if it belongs
@@ -326,9 +353,10 @@ class StoryCollector {
         if (!is_late && !is_catching_up) return add_if_known(story);
         const raft::NodeSet nodes = nodes_of_row(record.node, &history::Highlight::node);
         repair = &add_repair(event.peer);
+        if (repair->overwritten.empty() && !nodes.without(repair->caught_up).empty())
+            repair->outcome_event = step_.event;
         repair->caught_up = repair->caught_up.union_with(nodes);
         repair->behind = repair->behind.without(nodes);
-        if (repair->overwritten.empty()) repair->outcome_event = step_.event;
         return true;
     }
 
@@ -347,6 +375,8 @@ ListedEvent line_of_row(const EventListData& data, const EventStory& story, std:
     line.sentences.clear();
     for (; next < story.steps.size() && story.steps[next].row == row; ++next)
         line.sentences.push_back(data.rows[row].sentences[story.steps[next].sentence]);
+    line.details = other_titles_of(line.sentences);
+    if (!line.is_heartbeats) line.event = story.steps[next - 1].event;
     if (line.weight == ListedEvent::Weight::Heavy) line.weight = ListedEvent::Weight::Normal;
     if (line.is_heartbeats) line.sentences.front().detail.clear(); // the caption explains them
     return line;
@@ -354,10 +384,14 @@ ListedEvent line_of_row(const EventListData& data, const EventStory& story, std:
 
 // Adds a line for each row of the story. `fold_key` is that of its summary line, or 0 if it has none.
 void add_lines_of_rows(EventListData& data, const EventStory& story, std::uint64_t fold_key) {
+    // A row may appear in several lines, and needs a different id in each.
+    constexpr unsigned kSentenceShift = 56;
+    const std::uint64_t id_offset =
+        fold_key != 0 ? fold_key : std::uint64_t{story.steps.front().sentence} << kSentenceShift;
     std::size_t next = 0;
     while (next < story.steps.size()) {
         ListedEvent line = line_of_row(data, story, next);
-        line.id += fold_key; // a row may appear in several stories, and needs a different id in each
+        line.id += id_offset;
         line.is_in_story = fold_key != 0;
         data.lines.push_back(std::move(line));
     }
@@ -380,8 +414,12 @@ ListedEvent story_summary_line(const EventListData& data, const EventStory& stor
                                const history::History& history) {
     const history::Record& record = history.event(summary.event).record;
     const std::uint64_t key = fold_key_of(data, story);
-    ListedEvent line{
-        .id = key, .at = record.at, .details = summary.notes, .always_shows_details = true, .fold_key = key};
+    ListedEvent line{.id = key,
+                     .at = record.at,
+                     .event = summary.event,
+                     .details = summary.notes,
+                     .always_shows_details = true,
+                     .fold_key = key};
     line.sentences.push_back({.number = sentence_of_step(data, story.steps.front()).number,
                               .node = record.node,
                               .tone = summary.tone,

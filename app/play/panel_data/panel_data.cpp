@@ -7,6 +7,7 @@ namespace app {
 PanelData panel_data(PanelDataCache& cache, const Session& session, const ViewState& view_state, const PanelView& view,
                      const render::Catalog& catalog, std::string_view language) {
     const history::History& history = session.history();
+    const history::History& past = session.past().history();
     const sim::Time now = session.now();
     // A step is simulated before it is played. If it has extended the known history, the list hides the future events,
     // which would reveal its outcome.
@@ -15,18 +16,19 @@ PanelData panel_data(PanelDataCache& cache, const Session& session, const ViewSt
     if (step != nullptr && step->span().max == history.known_until()) limits.after = 0;
     PanelData data;
     data.caption = view.caption;
-    data.events = &list_events(cache.events, history,
+    data.events = &list_events(cache.events, past,
                                {.now = now,
                                 .language = language,
                                 .every_message = view_state.minor_events,
                                 .expanded = view_state.expanded,
                                 .limits = limits,
                                 .paused = !session.playing() && !session.seek_target() && step == nullptr,
-                                .world = &session.world()},
+                                .world = &session.world(),
+                                .whole_history = &history},
                                catalog);
     data.events_version = cache.events.version();
     data.timeline = render::timeline_of(history, view_state.visible_from, view_state.visible_to, &cache.messages);
-    data.violation = violation_marks(history, session.world(), session.wrong_answer(), catalog);
+    data.violation = violation_marks(past, session.world(), session.wrong_answer(), catalog);
     data.timeline_card =
         timeline_card(cache.timeline_card, session, view.hovered, view_state.visible_from, catalog, language);
     if (view_state.compared_branch) {
@@ -58,8 +60,8 @@ void add_tab_data(PanelData& data, Tab tab, PanelDataCache& cache, const Session
                 data.missing_votes = missing_votes(cache.why, session, *node, language, catalog);
             break;
         case Tab::Rules:
-            data.roles = roles_data(session.history(), session.now(), node, catalog);
-            data.rules = rules_data(session.history(),
+            data.roles = roles_data(session.past().history(), session.now(), node, catalog);
+            data.rules = rules_data(session.past().history(),
                                     {.now = session.now(),
                                      .node = node,
                                      .expanded = view_state.expanded_rule,

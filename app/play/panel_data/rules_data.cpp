@@ -123,11 +123,11 @@ RulesData rules_data(const history::History& history, const RulesView& view, con
 }
 
 const SafetyData& safety_data(SafetyCache& cache, const Session& session) {
-    const history::History& history = session.history();
+    const history::History& history = session.past().history();
     const auto violation_of = [&](std::size_t i) {
         return history.first_violation(static_cast<check::Property>(i), session.now());
     };
-    SafetyKey key{.inputs_identity = session.identity(), .win = history.roles().highest_win(session.now())};
+    SafetyKey key{.inputs_identity = session.past().identity(), .win = history.roles().highest_win(session.now())};
     for (std::size_t i = 0; i < check::kFigure3PropertyCount; ++i) {
         if (const check::Violation* violation = violation_of(i)) key.violating_events[i] = violation->event;
     }
@@ -143,7 +143,7 @@ const SafetyData& safety_data(SafetyCache& cache, const Session& session) {
         SafetyData data;
         data.clients = why::judge_clients(history, session.now());
         if (key.win.node != raft::kNobody) {
-            data.win = why::win_of(session.run(), session.position().branch, key.win);
+            data.win = why::win_of(session.past().run, session.past().end.branch, key.win);
         }
         for (std::size_t i = 0; i < check::kFigure3PropertyCount; ++i) {
             if (const check::Violation* violation = violation_of(i))

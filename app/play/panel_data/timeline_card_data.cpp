@@ -160,9 +160,7 @@ TimelineCard make_timeline_card(const Session& session, const TimelineCardKey& k
             if (key.ended) last.at = item.ended;
             break;
         case TimelineItemKind::Bookmark: {
-            const auto& bookmarks = session.bookmarks();
-            const auto found = std::ranges::find(bookmarks, item.at, &sim::Bookmark::at);
-            if (found != bookmarks.end()) card.title = found->name;
+            if (const sim::Bookmark* bookmark = session.bookmark_at(item.at)) card.title = bookmark->name;
             card.lines = {{std::string(catalog.get("facts.moment")), seconds_text(item.at)}};
             break;
         }

@@ -1,4 +1,4 @@
-// The nodes' variables at an earlier time, with which the table of logs compares the present ones.
+// The nodes' variables at an earlier position, with which the table of logs compares the present ones.
 #pragma once
 
 #include <tuple>
@@ -13,15 +13,15 @@ namespace app {
 
 class VariablesCache {
   public:
-    // The time must not be after the session's.
-    const std::vector<render::NodeVariables>& at(const Session& session, sim::Time time) {
-        return cached_.get({session.identity(), session.version(), time}, [&] {
-            return render::variables_of(*history::WorldAt(session.run(), {session.position().branch, time}));
+    // The position must not be after the session's.
+    const std::vector<render::NodeVariables>& at(const Session& session, sim::Position position) {
+        return cached_.get({session.identity(), session.version(), position}, [&] {
+            return render::variables_of(*history::WorldAt(session.run(), session.branch(), position));
         });
     }
 
   private:
-    Cached<std::tuple<history::Identity, std::uint64_t, sim::Time>, std::vector<render::NodeVariables>> cached_;
+    Cached<std::tuple<history::Identity, std::uint64_t, sim::Position>, std::vector<render::NodeVariables>> cached_;
 };
 
 } // namespace app

@@ -75,8 +75,8 @@ std::optional<Sentence> newest_listed(const history::History& history, const Eve
 // delivered heartbeat.
 std::optional<Sentence> newest_event(const Session& session, const EventListData& list,
                                      std::optional<raft::NodeId> node, const render::Catalog& catalog) {
-    const std::optional<Sentence> listed = newest_listed(session.history(), list, node, catalog);
-    const std::optional<Sentence> input = newest_input(session.history(), session.now(), node, catalog);
+    const std::optional<Sentence> listed = newest_listed(session.past().history(), list, node, catalog);
+    const std::optional<Sentence> input = newest_input(session.past().history(), session.now(), node, catalog);
     const bool is_input_newer = input && (!listed || listed->at < input->at);
     return is_input_newer ? input : listed;
 }
@@ -105,11 +105,11 @@ void add_earlier_flaws(Sentence& sentence, const history::History& history, cons
 }
 
 ExplainedEvent explain_event(const Session& session, const Sentence& sentence, const render::Catalog& catalog) {
-    const history::Run& run = session.run();
-    const why::EventAt event{{session.position().branch, sentence.at}, sentence.number};
+    const history::Run& run = session.past().run;
+    const why::EventAt event{{session.past().end.branch, sentence.at}, sentence.number};
     const sim::Time earliest = session.playing() ? event.position.at - kCauseHorizon : 0;
     ExplainedEvent explained{.sentence = sentence};
-    add_earlier_flaws(explained.sentence, session.history(), catalog);
+    add_earlier_flaws(explained.sentence, session.past().history(), catalog);
     if (const auto mistake = explained.sentence.mistake) {
         explained.rule = catalog.fill("practice.code_does", {{"does", card_of(*mistake, catalog).does}});
     } else if (sentence.rule) {
@@ -123,23 +123,24 @@ ExplainedEvent explain_event(const Session& session, const Sentence& sentence, c
     explained.path = std::move(path.points);
     if (session.playing()) return explained;
     // Finding the change replays the whole moment, which takes too long after a long pause.
-    const bool can_replay = session.history().events(sentence.at, sentence.at).size() <= why::kMaxSearchedEvents;
+    const bool can_replay = session.past().history().events(sentence.at, sentence.at).size() <= why::kMaxSearchedEvents;
     if (const auto change = can_replay ? why::change_by(run, event) : std::nullopt)
         explained.changes = node_change_lines(*change, catalog);
     remove_unknown(session.world(), sentence.node, sentence.at, explained.changes);
-    sim::Time known = std::min(session.history().known_until(), event.position.at + kEffectHorizon);
-    if (const std::uint64_t limit = event.number + why::kMaxSearchedEvents; limit <= session.history().event_count())
-        known = std::clamp(session.history().event(limit).record.at - 1, sentence.at, known);
-    explained.effects = effect_sentences(session.history(), event, known, kMaxEffects, catalog);
+    sim::Time known = std::min(session.past().history().known_until(), event.position.at + kEffectHorizon);
+    if (const std::uint64_t limit = event.number + why::kMaxSearchedEvents;
+        limit <= session.past().history().event_count())
+        known = std::clamp(session.past().history().event(limit).record.at - 1, sentence.at, known);
+    explained.effects = effect_sentences(session.past().history(), event, known, kMaxEffects, catalog);
     return explained;
 }
 
 // Returns the newest input if it had no effect and is not older than the newest event.
 std::optional<ExplainedEvent> explain_idle_input(const Session& session, const std::optional<Sentence>& newest,
                                                  std::optional<raft::NodeId> node, const render::Catalog& catalog) {
-    const sim::InputSequence inputs = session.run().inputs(session.position().branch).until(session.now());
+    const sim::InputSequence inputs = session.past().inputs().until(session.now());
     if (inputs.empty() || (newest && newest->at > inputs.back().at)) return std::nullopt;
-    const auto idle = why::newest_input_if_idle(session.run(), session.position());
+    const auto idle = why::newest_input_if_idle(session.past().run, session.past().end);
     if (!idle || (node && idle->node != *node)) return std::nullopt;
     return ExplainedEvent{.sentence = {.at = idle->input.at,
                                        .title = input_text(idle->input.input, session.world().node_count(), catalog),
@@ -160,14 +161,14 @@ AnswerText answer_of(const Session& session, const why::Claim& claim, const std:
                      const render::Catalog& catalog) {
     const sim::World& world = session.world();
     if (why::is_true(claim, world)) return true_claim_text(claim, world, catalog);
-    const sim::InputSequence inputs = session.run().inputs(session.position().branch);
+    const sim::InputSequence inputs = session.past().inputs();
     const bool is_slow =
         world.network.in_flight_count() > kQuickAnswerMessages && sim::Capabilities(world).can_simulate();
     if (!full_answer && is_slow) return {.title = question_text(claim, world, catalog)};
     why::Answer answer =
-        full_answer ? *full_answer : why::answer_to(session.run(), session.position(), claim, kQuickAnswerEvents);
+        full_answer ? *full_answer : why::answer_to(session.past().run, session.past().end, claim, kQuickAnswerEvents);
     if (session.playing()) remove_momentary(answer.statements);
-    const auto present = why::present_reasons(session.run(), session.position(), world, claim, answer);
+    const auto present = why::present_reasons(session.past().run, session.past().end, world, claim, answer);
     const sim::Time end = answer.reached.value_or(world.now + why::kTrialDuration);
     const bool omits_inputs = inputs.count_until(end) > inputs.count_until(world.now);
     return answer_text(claim, present, answer, world, omits_inputs, catalog);
@@ -177,7 +178,7 @@ std::optional<Sentence> cached_newest_event(WhyCache& cache, const Session& sess
                                             const ViewState& view_state, std::string_view language,
                                             const render::Catalog& catalog) {
     const auto node = view_state.selected_node();
-    NewestEventKey key{.inputs_identity = session.identity(),
+    NewestEventKey key{.inputs_identity = session.past().identity(),
                        .world = version_of(session.world()),
                        .listed_rows = list.past_count,
                        .minor_events = view_state.minor_events,
@@ -187,7 +188,7 @@ std::optional<Sentence> cached_newest_event(WhyCache& cache, const Session& sess
                        .language = std::string(language)};
     return cache.newest_event.get(std::move(key), [&] {
         return view_state.explained_event != 0
-                   ? sentence_in_moment(session.history(), view_state.explained_event, catalog)
+                   ? sentence_in_moment(session.past().history(), view_state.explained_event, catalog)
                    : newest_event(session, list, node, catalog);
     });
 }
@@ -197,7 +198,7 @@ std::optional<WhatIfTrials::Question> trial_question_of(const Session& session, 
                                                         std::string_view language) {
     if (session.playing() || session.step() != nullptr || !sim::Capabilities(session.world()).can_simulate())
         return std::nullopt;
-    return WhatIfTrials::Question{.inputs_identity = session.identity(),
+    return WhatIfTrials::Question{.inputs_identity = session.past().identity(),
                                   .now = session.now(),
                                   .version = session.version(),
                                   .claim = claim,
@@ -212,9 +213,9 @@ const WhyData& why_data(WhyCache& cache, const Session& session, const EventList
     const bool has_question = view_state.question && why::is_applicable(*view_state.question, world);
     std::optional<Sentence> sentence;
     if (!has_question && captioned_event != 0 && !view_state.selected_node() && view_state.explained_event == 0) {
-        const auto [page, record] = session.history().event(captioned_event);
+        const auto [page, record] = session.past().history().event(captioned_event);
         sentence = sentence_of(page, record, world.node_count(), catalog);
-        if (history::is_wrong_answer(record, session.history().operations())) mark_as_wrong(*sentence, catalog);
+        if (history::is_wrong_answer(record, session.past().history().operations())) mark_as_wrong(*sentence, catalog);
     } else if (!has_question) {
         sentence = cached_newest_event(cache, session, list, view_state, language, catalog);
     }
@@ -223,8 +224,8 @@ const WhyData& why_data(WhyCache& cache, const Session& session, const EventList
     if (has_question) trial_question = trial_question_of(session, *view_state.question, language);
     cache.trials.set_question(session, std::move(trial_question));
     cache.trials.advance(session, catalog);
-    const sim::InputSequence inputs = session.run().inputs(session.position().branch);
-    WhyKey key{.inputs_identity = session.identity(),
+    const sim::InputSequence inputs = session.past().inputs();
+    WhyKey key{.inputs_identity = session.past().identity(),
                .now = session.playing() ? std::nullopt : std::optional(session.now()),
                .world = has_question ? version_of(world) : WorldVersion{},
                .event = sentence ? sentence->number : 0,
@@ -235,7 +236,7 @@ const WhyData& why_data(WhyCache& cache, const Session& session, const EventList
                .inputs = inputs.count_until(session.now()),
                .language = std::string(language)};
     if (sentence && !session.playing())
-        key.effects_end = session.history().first_event_at(sentence->at + kEffectHorizon);
+        key.effects_end = session.past().history().first_event_at(sentence->at + kEffectHorizon);
     // The time changes in every frame of a step, but the explanation of an event does not depend on it.
     WhyKey event_key = key;
     if (sentence && event_key.now) event_key.now = sentence->at;
@@ -244,7 +245,8 @@ const WhyData& why_data(WhyCache& cache, const Session& session, const EventList
         if (has_question) {
             result.answer = answer_of(session, *view_state.question, cache.trials.answer(), catalog);
         } else {
-            result.event = explain_idle_input(session, sentence, view_state.selected_node(), catalog);
+            if (view_state.explained_event == 0)
+                result.event = explain_idle_input(session, sentence, view_state.selected_node(), catalog);
             if (!result.event && sentence) {
                 result.event =
                     cache.explained_event.get(event_key, [&] { return explain_event(session, *sentence, catalog); });
@@ -260,10 +262,11 @@ const WhyData& why_data(WhyCache& cache, const Session& session, const EventList
 
 const std::vector<ReasonText>& missing_votes(WhyCache& cache, const Session& session, raft::NodeId candidate,
                                              std::string_view language, const render::Catalog& catalog) {
-    MissingVotesKey key{session.identity(), version_of(session.world()), session.version(), candidate,
+    MissingVotesKey key{session.past().identity(), version_of(session.world()), session.version(), candidate,
                         std::string(language)};
     return cache.missing_votes.get(std::move(key), [&] {
-        return reason_texts(why::missing_votes(session.run(), session.position(), candidate), session.world(), catalog);
+        return reason_texts(why::missing_votes(session.past().run, session.past().end, candidate), session.world(),
+                            catalog);
     });
 }
 
@@ -285,20 +288,20 @@ void WhatIfTrials::advance(const Session& session, const render::Catalog& catalo
     if (frames_until_start_) {
         if ((*frames_until_start_)-- > 0) return;
         frames_until_start_.reset();
-        inquiry_.emplace(session.run(), session.position(), question_->claim);
+        inquiry_.emplace(session.past().run, session.past().end, question_->claim);
         if (has_burst) return;
     }
     if (inquiry_) {
-        answer_ = inquiry_->advance(session.run(), kWhyEventsPerFrame);
+        answer_ = inquiry_->advance(session.past().run, kWhyEventsPerFrame);
         if (!answer_) return;
         inquiry_.reset();
-        what_if_.emplace(session.run(), session.position(), question_->claim, *answer_);
+        what_if_.emplace(session.past().run, session.past().end, question_->claim, *answer_);
         if (has_burst) return;
     }
     if (!what_if_) return;
-    const bool is_finished = what_if_->advance(session.run(), kWhyEventsPerFrame);
+    const bool is_finished = what_if_->advance(session.past().run, kWhyEventsPerFrame);
     if (!is_finished) return;
-    const sim::InputSequence inputs = session.run().inputs(session.position().branch);
+    const sim::InputSequence inputs = session.past().inputs();
     for (const why::Finding& finding : what_if_->findings())
         results_.push_back({finding, finding_text(finding, question_->claim, inputs, session.world(), catalog)});
     what_if_.reset();

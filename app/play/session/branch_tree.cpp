@@ -69,7 +69,7 @@ std::vector<BranchRow> branch_tree(const Session& session, bool in_lesson) {
     for (std::size_t i = 0; i < tree.size(); ++i) {
         const bool distinct = is_distinct(run, tree[i].branch, in_lesson);
         if (distinct) ++distinct_count;
-        included[i] = distinct || tree[i].branch == session.position().branch;
+        included[i] = distinct || tree[i].branch == session.branch();
     }
     return distinct_count < 2 ? std::vector<BranchRow>() : filter_rows(tree, included);
 }

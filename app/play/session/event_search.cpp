@@ -8,6 +8,7 @@
 #include "raft/core/reflection.h"
 #include "raft/history/replay.h"
 #include "raft/lesson/condition_json.h"
+#include "raft/sim/input_group.h"
 
 namespace app {
 namespace {
@@ -15,7 +16,43 @@ namespace {
 // The search discards its scratch page when it holds this many records.
 constexpr std::size_t kMaxRecords = 4'000;
 
+bool is_of_kind(history::EventKind kind, const history::RecordedEvent& event) {
+    using enum raft::NodeEventKind;
+    const auto& [page, record] = event;
+    const bool is_input = record.kind == history::Record::Kind::Input;
+    switch (kind) {
+        case history::EventKind::Election: return record.is(StartsElection);
+        case history::EventKind::Commit: return record.is(Commits);
+        case history::EventKind::RoleChange:
+            if (is_input) return sim::traits_of(page.input_of(record)).acts_on == sim::ActsOn::Process;
+            return record.is(StartsElection) || record.is(BecomesLeader) || record.is(StepsDown);
+        case history::EventKind::Fault: return is_input && !record.is_input<sim::Request>();
+    }
+    return false;
+}
+
+bool is_match(const SearchTarget& target, const history::RecordedEvent& event) {
+    const history::Record& record = event.record;
+    if (const auto* kind = std::get_if<history::EventKind>(&target)) return is_of_kind(*kind, event);
+    if (const auto* message = std::get_if<MessageTo>(&target))
+        return record.is(sim::MessageEvent::Kind::Delivered) && record.node == message->node;
+    const auto* applied = std::get_if<RuleApplied>(&target);
+    return applied != nullptr && record.kind == history::Record::Kind::NodeEvent &&
+           applied->node.value_or(record.node) == record.node &&
+           history::judged_rules(event.page, record).all().contains(applied->rule);
+}
+
 } // namespace
+
+std::vector<sim::Position> positions_of_matches(const SearchTarget& target, const history::History& history,
+                                                sim::Time at) {
+    std::vector<sim::Position> positions;
+    if (history.stops().actions_at(at) == 0) return positions;
+    for (const history::RecordedEvent& event : history.events(at, at)) {
+        if (is_match(target, event)) positions.push_back(history.position_of(event.number()));
+    }
+    return positions;
+}
 
 void EventSearch::HighlightWatch::operator()(const sim::World& world, const sim::TraceEvent& event) {
     if (page == nullptr || page->size() >= kMaxRecords) page = std::make_unique<history::Page>(event.number);
@@ -81,7 +118,8 @@ EventSearch::Watch EventSearch::watch_for(const SearchTarget& target, const sim:
 
 EventSearch::EventSearch(const history::Run& run, history::BranchTime from, const SearchTarget& target,
                          sim::Time latest)
-    : inputs_(run.inputs(from.branch).to_vector()),
+    : target_(target),
+      inputs_(run.inputs(from.branch).to_vector()),
       cursor_(history::replay(run, from)),
       watch_(watch_for(target, sim::make_world(run.config()), cursor_.world())),
       from_(from.at),

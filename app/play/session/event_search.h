@@ -38,6 +38,7 @@ class EventSearch {
     // Searches through about this many events.
     Status advance(std::uint64_t events);
 
+    const SearchTarget& target() const { return target_; }
     sim::Time from() const { return from_; }
     sim::Time latest() const { return latest_; }
     // Returns the time of the match if there is one, and otherwise how far the search has got.
@@ -91,6 +92,7 @@ class EventSearch {
     template <class AnyWatch>
     Status advance_with(AnyWatch& watch, std::uint64_t events);
 
+    SearchTarget target_;
     std::vector<sim::TimedInput> inputs_;
     sim::Cursor cursor_;
     Watch watch_;
@@ -101,6 +103,11 @@ class EventSearch {
     Notice not_found_notice_;
     bool immediate_ = true;
 };
+
+// A search finds a time. If the user has acted then, this returns the positions of that time at which the target's
+// events happen, in order. It is empty for a condition or a violation, which are judged at the end of a time.
+std::vector<sim::Position> positions_of_matches(const SearchTarget& target, const history::History& history,
+                                                sim::Time at);
 
 // The form for "run until …": the condition as the user chose it.
 struct RunUntilForm {

@@ -16,6 +16,12 @@ namespace {
 
 constexpr double kMaxFilmSeconds = 600;
 
+Notice film_error(std::string key) {
+    return {.is_error = true, .key = std::move(key), .values = {}};
+}
+
+} // namespace
+
 std::optional<sim::Time> parse_seconds(const std::string& typed) {
     constexpr int kDecimals = 6; // sim::Time counts microseconds
     constexpr std::size_t kMaxDigits = 15;
@@ -27,12 +33,6 @@ std::optional<sim::Time> parse_seconds(const std::string& typed) {
     if (error != std::errc() || time < 0 || time > sim::kLatest) return std::nullopt;
     return time;
 }
-
-Notice film_error(std::string key) {
-    return {.is_error = true, .key = std::move(key), .values = {}};
-}
-
-} // namespace
 
 std::variant<RecordFilm, Notice> read_film_form(const FilmForm& form) {
     if (form.kinds.empty()) return film_error("film.unavailable");

@@ -18,6 +18,9 @@
 
 namespace app {
 
+// Reads a time that the user has typed in seconds. Returns nullopt if it is none.
+std::optional<sim::Time> parse_seconds(const std::string& typed);
+
 // The film dialog's fields as the user typed them, before validation.
 struct FilmForm {
     std::string from; // seconds of the run

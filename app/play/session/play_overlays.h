@@ -8,7 +8,7 @@
 namespace app {
 
 // A dialog may open in front of any screen, so it concerns the run that was shown last.
-enum class PlayDialog : std::uint8_t { NewCluster, Timing, RunUntil, BreakIt, Film, SaveLesson, ShowOfHands };
+enum class PlayDialog : std::uint8_t { NewCluster, Timing, RunUntil, BreakIt, Film, Slides, SaveLesson, ShowOfHands };
 template <>
 inline constexpr bool kIsDialog<PlayDialog> = true;
 

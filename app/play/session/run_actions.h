@@ -66,11 +66,15 @@ struct RecordFilm { // .mp4, .webm or .gif
     bool has_captions = false;
 };
 struct StopFilm {};   // Cancels the recording without writing a file.
+struct SaveSlides {   // Saves a picture of each stop in the range, or of each step of a lesson.
+    std::string path; // a folder, or a name that ends in .zip
+    sim::Range range = {};
+};
 struct ReadLesson {}; // Opens or saves the reading page of the lesson.
 
 using RunAction = std::variant<ShowRun, CreateCluster, PlayOn, OpenPausedRun, WatchRun, WatchLesson, ContinueLastRun,
                                ContinueEarlierRun, ReplayWithRuleToggled, ReplayWithFlaws, ShowWhatBreaks, CancelSearch,
-                               CopyRun, RecordFilm, StopFilm, ReadLesson>;
+                               CopyRun, RecordFilm, StopFilm, SaveSlides, ReadLesson>;
 template <AlternativeOf<RunAction> T>
 inline constexpr bool kIsAction<T> = true;
 

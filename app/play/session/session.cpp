@@ -48,11 +48,17 @@ bool is_annotation(const SessionAction& action) {
     return std::holds_alternative<SetBookmark>(action) || std::holds_alternative<RenameBranch>(action);
 }
 
+sim::Time end_with_reaction(const sim::InputSequence& inputs, sim::Time end, const sim::World& world) {
+    const sim::Time last_input = inputs.empty() ? 0 : inputs.back().at;
+    if (last_input < end || !sim::Capabilities(world).can_simulate()) return end;
+    return std::min(last_input + 2 * sim::election_timeouts(world).max, sim::kLatest);
+}
+
 Session::Session(const file::Scenario& scenario)
     : name_(scenario.name),
       run_(run_of_scenario(scenario)),
       branch_(scenario.current_branch),
-      world_(run_.at(position())),
+      world_(run_.at(branch_time())),
       activity_(Playback{.is_playing = true}),
       recorded_until_(scenario.until),
       recorded_branch_(scenario.current_branch),
@@ -80,7 +86,7 @@ void Session::set_playing(bool playing) {
 
 std::optional<sim::Time> Session::seek_target() const {
     const auto* seek = std::get_if<Seek>(&activity_);
-    return seek != nullptr ? std::optional(seek->target) : std::nullopt;
+    return seek != nullptr ? std::optional(seek->target.at) : std::nullopt;
 }
 
 sim::Time Session::end() const {
@@ -92,9 +98,34 @@ sim::Time Session::end() const {
     return end;
 }
 
-bool Session::has_input_after(sim::Time t) const {
+bool Session::has_pending_actions() const {
+    return target_.at == now_ && target_.actions != sim::kAllActions && history().stops().action_after(target_) != 0;
+}
+
+bool Session::is_at(sim::Position other) const {
+    if (other.at != now_) return false;
+    return has_pending_actions() ? other == target_ : history().stops().action_after(other) == 0;
+}
+
+sim::Time Session::time_of_input_after(sim::Position position) const {
+    if (history().stops().action_after(position) != 0) return position.at;
     const sim::InputSequence inputs = run_.inputs(branch_);
-    return !inputs.empty() && inputs.back().at > t;
+    const std::size_t next = inputs.count_until(position.at);
+    return next < inputs.size() ? inputs[next].at : sim::kNever;
+}
+
+sim::Time Session::next_input_time() const {
+    return time_of_input_after(position());
+}
+
+PastOfRun Session::past() const {
+    return past_ ? PastOfRun{*past_, {0, now_}} : PastOfRun{run_, branch_time()};
+}
+
+// Returns a new branch that has only the inputs up to position().
+history::BranchId Session::fork_here() {
+    if (!has_pending_actions()) return run_.fork(branch_time());
+    return run_.fork_before(branch_, run_.inputs_applied_at(branch_, target_));
 }
 
 // The result is cached, because every frame needs it, and finding it reads all inputs.
@@ -115,13 +146,26 @@ sim::Time Session::playback_limit() const {
 }
 
 bool Session::waits_for_user() const {
-    return !has_input_after(step() != nullptr ? step()->span().max : now_) && ends_in_manual_mode();
+    return time_of_input_after(step() != nullptr ? target_ : position()) == sim::kNever && ends_in_manual_mode();
+}
+
+// Also brings past_ up to date.
+const sim::World& Session::current_world() {
+    if (!has_pending_actions()) {
+        past_.reset();
+        return run_.at(branch_time());
+    }
+    if (const std::pair source(identity(), target_); !past_ || source != past_source_) {
+        past_ = run_.until(branch_, target_);
+        past_source_ = source;
+    }
+    return past_->at(now_);
 }
 
 // A world with a burst of messages is slow to copy, so it is played on instead if only a few events have happened.
 void Session::update_world() {
     const sim::World& current = current_world();
-    const std::pair source(identity(), run_.inputs(branch_).count_until(current.now));
+    const std::pair source(past().identity(), past().inputs().count_until(current.now));
     const bool can_play_on = source == std::exchange(world_source_, source) && world_.now <= current.now;
     if (can_play_on && sim::has_burst(current) &&
         current.events - world_.events < current.network.in_flight_count() / 4) {
@@ -131,27 +175,28 @@ void Session::update_world() {
     }
 }
 
-void Session::go_to(sim::Time at, std::optional<sim::Time> rewind_to) {
-    const sim::Time target = std::clamp<sim::Time>(at, 0, playback_limit());
-    activity_ = Seek{std::min(target, run_.known_until(branch_)), target, rewind_to, playback()};
+void Session::go_to(sim::Position to, std::optional<sim::Position> rewind_to) {
+    if (to.at < 0 || to.at > playback_limit()) to = std::clamp<sim::Time>(to.at, 0, playback_limit());
+    activity_ = Seek{std::min(to.at, run_.known_until(branch_)), to, rewind_to, playback()};
     remainder_ = 0;
     continue_seek();
 }
 
 void Session::continue_seek() {
-    const sim::Time before = now_;
+    const std::pair before(now_, target_);
     const Seek seek = std::get<Seek>(activity_);
-    bool reached = simulate_until(seek.target);
+    bool reached = simulate_until(seek.target.at);
     // The engine stops at each violation, but a seek must continue past them.
     std::size_t passed_violations = 0;
     while (!reached && is_seeking() && history().violations().size() > passed_violations) {
         passed_violations = history().violations().size();
-        reached = simulate_until(seek.target);
+        reached = simulate_until(seek.target.at);
     }
-    now_ = reached ? seek.target : run_.known_until(branch_);
+    target_ = reached ? seek.target : run_.known_until(branch_);
     if (reached) activity_ = seek.afterwards;
-    if (!is_seeking() && seek.rewind_to) now_ = std::min(now_, *seek.rewind_to);
-    if (now_ != before) pause_ = render::Pause::settled_at(now_);
+    if (!is_seeking() && seek.rewind_to) target_ = std::min(target_, *seek.rewind_to);
+    now_ = target_.at;
+    if (now_ != before.first || target_ < before.second) pause_ = render::Pause::settled_at(now_);
 }
 
 // Returns whether `until` was reached. A run that has hit its event limit stops.
@@ -192,8 +237,7 @@ std::optional<Notice> Session::apply(const SessionAction& action) {
     std::optional<Notice> notice = std::visit([&](const auto& alternative) { return handle(alternative); }, action);
     // If the action has cancelled the seek that plays a long resume, that seek must still be completed.
     const bool is_paused = std::holds_alternative<Playback>(activity_) && !playing();
-    if (is_paused && run_.is_resuming_after(position()))
-        activity_ = Seek{.from = now_, .target = now_ + 1, .afterwards = playback()};
+    if (is_paused && is_resuming()) activity_ = Seek{.from = now_, .target = now_ + 1, .afterwards = playback()};
     update_world();
     return notice;
 }
@@ -206,12 +250,17 @@ Session::Result Session::handle(PlayOrPause) {
 }
 
 Session::Result Session::handle(const GoTo& to) {
-    go_to(to.at);
+    go_to(to.position);
+    return {};
+}
+
+Session::Result Session::handle(const GoToEvent& to) {
+    if (to.number >= 1 && to.number <= history().event_count()) go_to(history().position_of(to.number));
     return {};
 }
 
 Session::Result Session::handle(GoToStart) {
-    go_to(0);
+    go_to(sim::kStartOfRun);
     return {};
 }
 
@@ -244,11 +293,11 @@ Session::Result Session::handle(CancelSeek) {
 // Switching branches can be undone like any other action.
 Session::Result Session::handle(const ShowBranch& action) {
     if (action.branch == branch_ || !run_.has(action.branch)) return {};
-    undo_.add({.before = position(), .after = action.branch, .at = now_});
+    undo_.add({.before = branch_position(), .after = action.branch, .at = now_});
     set_playing(false);
     ++version_;
     switch_branch(action.branch);
-    go_to(last_time_on(branch_));
+    go_to(last_position_on(branch_));
     return {};
 }
 
@@ -260,18 +309,24 @@ Session::Result Session::handle(const ShowVariation& action) {
     return {};
 }
 
+const sim::Bookmark* Session::bookmark_at(sim::Time at) const {
+    const auto found = std::ranges::find(bookmarks_, at, &sim::Bookmark::at);
+    return found != bookmarks_.end() ? &*found : nullptr;
+}
+
 Session::Result Session::handle(const SetBookmark& set) {
-    const auto it = std::ranges::lower_bound(bookmarks_, set.at, {}, &sim::Bookmark::at);
-    const bool exists = it != bookmarks_.end() && it->at == set.at;
+    const auto it = std::ranges::lower_bound(bookmarks_, set.position.at, {}, &sim::Bookmark::at);
+    const bool exists = it != bookmarks_.end() && it->at == set.position.at;
     // An action without a name removes the bookmark.
-    const bool changes_nothing = exists ? set.name == it->name : !set.name;
+    const sim::Bookmark bookmark{set.position.at, set.name.value_or(""), set.position.actions};
+    const bool changes_nothing = exists ? set.name && bookmark == *it : !set.name;
     if (changes_nothing) return {};
     if (!set.name) {
         bookmarks_.erase(it);
     } else if (exists) {
-        it->name = *set.name;
+        *it = bookmark;
     } else {
-        bookmarks_.insert(it, {set.at, *set.name});
+        bookmarks_.insert(it, bookmark);
     }
     ++version_;
     return {};
@@ -288,7 +343,7 @@ Session::Result Session::handle(const RenameBranch& action) {
 Session::Result Session::handle(const DeleteBranch& action) {
     if (action.branch == 0 || !run_.has(action.branch)) return {};
     UndoHistory::Step step{
-        .before = position(), .after = branch_, .at = now_, .deleted = run_.with_descendants(action.branch)};
+        .before = branch_position(), .after = branch_, .at = now_, .deleted = run_.with_descendants(action.branch)};
     const std::size_t count = step.deleted.size();
     // If the current branch is deleted, show the parent of the deleted subtree.
     if (std::ranges::binary_search(step.deleted, branch_)) step.after = run_.forked_from(action.branch).value_or(0);
@@ -298,7 +353,7 @@ Session::Result Session::handle(const DeleteBranch& action) {
     if (step.changes_branch()) {
         set_playing(false);
         switch_branch(step.after);
-        go_to(last_time_on(branch_));
+        go_to(last_position_on(branch_));
     }
     return Notice{.key = "futures.deleted", .values = {{"count", std::to_string(count)}}};
 }
@@ -313,29 +368,35 @@ Session::Result Session::handle(Redo) {
     return {};
 }
 
+Session::Result Session::handle(UndoAll) {
+    if (undo_.can_undo()) show_after_undo(undo_.undo_all(run_));
+    return {};
+}
+
 Session::Result Session::handle(RestoreBranch) {
     if (undo_.has_branch_change()) show_after_undo(undo_.undo_branch(run_));
     return {};
 }
 
-void Session::show_after_undo(std::optional<history::BranchTime> target) {
+void Session::show_after_undo(std::optional<BranchPosition> target) {
     ++version_;
     if (!target) return;
     switch_branch(target->branch);
     // Undo may have removed a temporary branch, whose id will be used again.
-    last_time_on_.erase(last_time_on_.lower_bound(run_.branch_count()), last_time_on_.end());
+    last_position_on_.erase(last_position_on_.lower_bound(run_.branch_count()), last_position_on_.end());
     set_playing(false);
-    go_to(target->at);
+    go_to(target->position);
 }
 
 void Session::switch_branch(history::BranchId branch) {
-    last_time_on_[branch_] = now_;
+    last_position_on_[branch_] = target_.at == now_ ? target_ : now_;
     branch_ = branch;
+    target_ = now_;
 }
 
-sim::Time Session::last_time_on(history::BranchId branch) const {
-    const auto found = last_time_on_.find(branch);
-    return found != last_time_on_.end() ? found->second : run_.branch(branch).forked_at;
+sim::Position Session::last_position_on(history::BranchId branch) const {
+    const auto found = last_position_on_.find(branch);
+    return found != last_position_on_.end() ? found->second : run_.branch(branch).forked_at;
 }
 
 void Session::tick(double seconds, double speed, sim::Time limit) {
@@ -368,6 +429,7 @@ void Session::advance_time(double seconds, double speed, sim::Time limit) {
     const sim::Time before = now_;
     const bool reached = simulate_until(until);
     now_ = reached ? until : run_.known_until(branch_);
+    target_ = now_;
     // A lesson decides itself where to stop.
     const bool is_violated = !stop_ && pause_at_violation(before);
     if (now_ == last || is_violated) activity_ = Playback{};
@@ -398,9 +460,9 @@ const why::WrongAnswer* Session::wrong_answer() const {
     return checked.wrong ? &*checked.wrong : nullptr;
 }
 
-void Session::show_as_saved(sim::Time now) {
+void Session::show_as_saved(sim::Position saved) {
     activity_ = Playback{};
-    go_to(std::max(end(), now), /*rewind_to=*/now);
+    go_to(std::max(end(), saved.at), /*rewind_to=*/saved);
     update_world();
 }
 
@@ -417,19 +479,19 @@ BookmarkedRun Session::replace_run(std::string name, BookmarkedRun next, sim::Ti
     recorded_until_.reset();
     checkpoints_.clear();
     show({0, at});
-    last_time_on_.clear();
+    last_position_on_.clear();
     return before;
 }
 
-void Session::show(history::BranchTime position) {
-    switch_branch(position.branch);
+void Session::show(BranchPosition target) {
+    switch_branch(target.branch);
     activity_ = Playback{};
     step_origins_.clear();
-    pause_ = render::Pause::settled_at(position.at);
+    pause_ = render::Pause::settled_at(target.position.at);
     stop_.reset();
     undo_.reset();
-    run_.at(position); // simulates all the way now, where a seek could take several frames
-    go_to(position.at);
+    run_.at({branch_, target.position.at}); // simulates all the way now, where a seek could take several frames
+    go_to(target.position);
     update_world();
 }
 
@@ -449,6 +511,13 @@ file::Scenario Session::scenario() const {
     scenario.bookmarks = bookmarks_;
     scenario.checkpoints = checkpoint_cache_.checkpoints_of(run_, branch_);
     return scenario;
+}
+
+file::Scenario Session::scenario_with_position() const {
+    file::Scenario saved = scenario();
+    saved.now = now_;
+    saved.now_actions = position().actions;
+    return saved;
 }
 
 } // namespace app

@@ -29,9 +29,23 @@ bool is_playback(const SessionAction& action);
 // Returns whether the action only names something (a bookmark or a branch), changing neither the time nor the run.
 bool is_annotation(const SessionAction& action);
 
+// Returns the time up to which a lecture or a set of slides shows a branch that has these inputs and was left at `end`.
+// If it ends with an input, the cluster gets two election timeouts to react. `world` is any world of the branch.
+sim::Time end_with_reaction(const sim::InputSequence& inputs, sim::Time end, const sim::World& world);
+
 struct BookmarkedRun {
     history::Run run;
     std::vector<sim::Bookmark> bookmarks = {};
+};
+
+// A run in which all that is dated up to and including `end` has happened. See Session::past().
+struct PastOfRun {
+    const history::Run& run;
+    history::BranchTime end;
+
+    const history::History& history() const { return run.history(end.branch); }
+    const history::Identity& identity() const { return run.identity(end.branch); }
+    sim::InputSequence inputs() const { return run.inputs(end.branch); }
 };
 
 class Session {
@@ -41,7 +55,12 @@ class Session {
 
     const std::string& name() const { return name_; }
     sim::Time now() const { return now_; }
-    history::BranchTime position() const { return {branch_, now_}; }
+    // Its actions are sim::kAllActions unless some of this time's actions are still to come.
+    sim::Position position() const { return has_pending_actions() ? target_ : sim::Position(now_); }
+    history::BranchId branch() const { return branch_; }
+    BranchPosition branch_position() const { return {branch_, position()}; }
+    // Returns whether this is the session's position, however it counts the actions.
+    bool is_at(sim::Position other) const;
     // A run that is playing goes on to play after a seek, so this may be true during one.
     bool playing() const { return playback().is_playing; }
     double speed() const { return speed_; }
@@ -49,18 +68,26 @@ class Session {
     // Overrides the default limit on the number of events in the run.
     void set_max_events(std::uint64_t max_events) { run_.set_max_events(max_events); }
 
-    // The world at now().
+    // The world at position().
     const sim::World& world() const { return world_; }
     // The known history of the current branch.
     const history::History& history() const { return run_.history(branch_); }
     const history::Run& run() const { return run_; }
     const history::Identity& identity() const { return run_.identity(branch_); }
 
+    // Returns the run to use for any question about what has happened up to now(). That is run(), unless actions of
+    // this time are still to come: then it is a copy that ends before them. Valid until the session changes.
+    PastOfRun past() const;
+
     // The first wrong answer in the known history, which may be after now(); nullptr if there is none.
     const why::WrongAnswer* wrong_answer() const;
     // The latest time that is simulated or scripted; never before now().
     sim::Time end() const;
-    bool has_input_after(sim::Time t) const;
+    // See end_with_reaction().
+    sim::Time end_of_steps() const { return end_with_reaction(run_.inputs(branch_), end(), world_); }
+    // Returns the time of the first input that has not taken effect at position(), or kNever.
+    sim::Time next_input_time() const;
+    bool has_later_inputs() const { return next_input_time() != sim::kNever; }
 
     // Returns whether the run is in manual mode with no later inputs, so that nothing happens until the user acts.
     bool waits_for_user() const;
@@ -85,10 +112,10 @@ class Session {
     // Sets the branch that is shown beside the current one. The speed of a step then allows for the messages and rings
     // of both branches.
     void set_compared_branch(std::optional<history::BranchId> branch) { compared_branch_ = branch; }
-    // Pauses, and steps forward to this time.
-    void step_to(sim::Time at);
-    // Returns when the latest step began. Without a step by the user, that is the stop before the latest one.
-    sim::Time start_of_last_step() const;
+    // Pauses, and steps forward to this position.
+    void step_to(sim::Position to);
+    // Returns where the latest step began. Without a step by the user, that is the stop before the latest one.
+    sim::Position start_of_last_step() const;
     // The step that is being played, or nullptr.
     const StepPlayback* step() const { return std::get_if<StepPlayback>(&activity_); }
     // Goes to the end of that step at once. Every action does that first.
@@ -117,17 +144,17 @@ class Session {
     // Returns whether no seek or search is in progress.
     bool settled() const { return std::holds_alternative<Playback>(activity_) || step() != nullptr; }
 
-    // Pauses at the time at which the run was saved, after simulating everything that was known then.
-    void show_as_saved(sim::Time now);
+    // Pauses where the run was saved, after simulating everything that was known then.
+    void show_as_saved(sim::Position saved);
     // Simulates the whole run, then plays from the start of this part and pauses at its end.
     void play_part(sim::Range part);
 
     // Switches to another run, paused at `at`, and returns the previous one. Only the speed carries over.
     BookmarkedRun replace_run(std::string name, BookmarkedRun next, sim::Time at);
     // Shows another position in this run and clears the undo history.
-    void show(history::BranchTime position);
+    void show(BranchPosition target);
     // Like show(), on a new branch that forks here.
-    void show_new_branch() { show({run_.fork(position()), now_}); }
+    void show_new_branch() { show({fork_here(), now_}); }
 
     // Makes playback pause at this time. nullopt removes the limit.
     void stop_at(std::optional<sim::Time> stop) { stop_ = stop; }
@@ -140,17 +167,21 @@ class Session {
 
     const UndoHistory& undo_history() const { return undo_; }
 
-    // Returns the time at which the user left a branch, or its fork time if it was never shown.
-    sim::Time last_time_on(history::BranchId branch) const;
+    // Returns where the user left a branch, or its fork time if it was never shown.
+    sim::Position last_position_on(history::BranchId branch) const;
 
     // Sorted by time and shared by all branches.
     const std::vector<sim::Bookmark>& bookmarks() const { return bookmarks_; }
+    // Returns the bookmark with this time, or nullptr.
+    const sim::Bookmark* bookmark_at(sim::Time at) const;
 
     // Changes with every action that would change a saved file.
     std::uint64_t version() const { return version_; }
 
     // Returns what a file must hold to reproduce the run.
     file::Scenario scenario() const;
+    // The same for a file that opens paused at position().
+    file::Scenario scenario_with_position() const;
 
   private:
     // --- What the session is doing ---
@@ -161,8 +192,8 @@ class Session {
     };
     struct Seek { // The session simulates up to a time that is several frames away.
         sim::Time from = 0;
-        sim::Time target = 0;
-        std::optional<sim::Time> rewind_to = {}; // where to go once the target is reached
+        sim::Position target;
+        std::optional<sim::Position> rewind_to = {}; // where to go once the target is reached
         Playback afterwards = {};
     };
     struct StopSearch { // The session looks for the end of a step forward.
@@ -188,6 +219,7 @@ class Session {
     Result handle(const SeekForward& action);
     Result handle(const SeekBackward& action);
     Result handle(const GoTo& to);
+    Result handle(const GoToEvent& to);
     Result handle(GoToStart);
     Result handle(GoToEnd);
     Result handle(const SetSpeed& set);
@@ -204,8 +236,14 @@ class Session {
     Result handle(CancelSeek);
     Result handle(Undo);
     Result handle(Redo);
+    Result handle(UndoAll);
 
-    const sim::World& current_world() { return run_.at(position()); }
+    history::BranchTime branch_time() const { return {branch_, now_}; }
+    bool has_pending_actions() const;
+    bool is_resuming() const { return !has_pending_actions() && run_.is_resuming_after(branch_time()); }
+    sim::Time time_of_input_after(sim::Position position) const;
+    history::BranchId fork_here();
+    const sim::World& current_world();
     void update_world();
     std::optional<std::size_t> record_inputs(const ApplyInputs& action);
     bool must_plan(const ApplyInputs& action) const;
@@ -213,12 +251,14 @@ class Session {
     void follow_time_mode(const sim::Input& input);
     void advance_before_input();
     void switch_branch(history::BranchId branch);
-    void show_after_undo(std::optional<history::BranchTime> target);
-    void go_to(sim::Time at, std::optional<sim::Time> rewind_to = {});
+    void show_after_undo(std::optional<BranchPosition> target);
+    void go_to(sim::Position to, std::optional<sim::Position> rewind_to = {});
     void continue_seek();
     bool simulate_until(sim::Time until);
     void play_step_from(sim::Time from);
+    void animate_action(sim::MessageId first_new_message);
     bool return_to_step_origin();
+    sim::Position previous_stop() const;
     void begin_pause();
     void advance_time(double seconds, double speed, sim::Time limit);
     bool pause_at_violation(sim::Time after);
@@ -233,6 +273,10 @@ class Session {
     history::Run run_;
     history::BranchId branch_ = 0;
     sim::Time now_ = 0;
+    sim::Position target_; // of the latest jump or step; it says how many actions have happened while now_ is its time
+    // The copy that past() returns, and the branch and position at which it ends.
+    std::optional<history::Run> past_;
+    std::pair<history::Identity, sim::Position> past_source_;
     sim::World world_;
     std::pair<history::Identity, std::size_t> world_source_; // its branch, and the number of inputs applied to it
 
@@ -244,7 +288,7 @@ class Session {
 
     bool plays_steps_ = false;
     std::optional<history::BranchId> compared_branch_;
-    std::vector<sim::Time> step_origins_; // where each of the latest consecutive steps forward began
+    std::vector<sim::Position> step_origins_; // where each of the latest consecutive steps forward began
     render::Pause pause_ = render::Pause::settled_at(-1);
 
     // The end, branch and remaining checkpoints of the saved run that was opened.
@@ -263,7 +307,7 @@ class Session {
 
     UndoHistory undo_;
     std::uint64_t version_ = 1;
-    std::map<history::BranchId, sim::Time> last_time_on_;
+    std::map<history::BranchId, sim::Position> last_position_on_;
     std::vector<sim::Bookmark> bookmarks_;
 
     // The cache of ends_in_manual_mode().

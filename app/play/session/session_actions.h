@@ -15,6 +15,7 @@
 #include "raft/history/run.h"
 #include "raft/lesson/condition.h"
 #include "raft/sim/input.h"
+#include "raft/sim/position.h"
 #include "raft/sim/situations.h"
 #include "raft/why/variation.h"
 
@@ -47,8 +48,8 @@ struct StepToStop { // Steps to the next or previous stop (raft/history/stops.h)
     std::set<std::uint64_t> expanded; // copied from ViewState; each step of an expanded row is a stop too
     sim::Time latest = sim::kNever;   // a step forward ends here at the latest
 };
-struct StepTo { // Pauses at this time. The way to a later one is played like any step.
-    sim::Time at = 0;
+struct StepTo { // Pauses at this position. The way to a later one is played like any step.
+    sim::Position position;
 };
 // Seeks to the next occurrence of the target, simulating further if necessary. If `immediate` is false, plays there at
 // the current speed.
@@ -61,7 +62,10 @@ struct SeekBackward { // Seeks to the most recent occurrence of the target.
     std::variant<history::EventKind, MessageTo, RuleApplied> target;
 };
 struct GoTo {
-    sim::Time at = 0;
+    sim::Position position;
+};
+struct GoToEvent { // Goes to the first position at which this event of the current branch has happened.
+    std::uint64_t number = 0;
 };
 struct GoToStart {};
 struct GoToEnd {};
@@ -98,17 +102,19 @@ struct ShowVariation { // Plays a what-if variation that the program has tried, 
     sim::Time from = 0;
     std::optional<sim::Time> until; // nullopt: keep playing
 };
-struct SetBookmark { // Sets a bookmark at this time on all branches. Without a name, removes the bookmark.
-    sim::Time at = 0;
+// Sets a bookmark on all branches, which replaces any other at the same time. Without a name, removes that one.
+struct SetBookmark {
+    sim::Position position;
     std::optional<std::string> name;
 };
 struct CancelSeek {}; // Stops a long seek at the time it has reached.
 struct Redo {};
+struct UndoAll {}; // Returns to where the user first changed the run.
 
 using SessionAction =
     std::variant<PlayOrPause, StepToNextEvent, StepToPreviousEvent, StepToStop, StepTo, SeekForward, SeekBackward, GoTo,
-                 GoToStart, GoToEnd, SetSpeed, Faster, Slower, ApplyInputs, AddServer, RestoreBranch, ShowBranch,
-                 ShowVariation, RenameBranch, DeleteBranch, SetBookmark, CancelSeek, Undo, Redo>;
+                 GoToEvent, GoToStart, GoToEnd, SetSpeed, Faster, Slower, ApplyInputs, AddServer, RestoreBranch,
+                 ShowBranch, ShowVariation, RenameBranch, DeleteBranch, SetBookmark, CancelSeek, Undo, Redo, UndoAll>;
 template <AlternativeOf<SessionAction> T>
 inline constexpr bool kIsAction<T> = true;
 

@@ -30,7 +30,7 @@ std::optional<std::size_t> Session::record_inputs(const ApplyInputs& action) {
         if (!sim::has_effect(current_world(), input)) continue;
         const bool continues_group = first.has_value();
         if (!continues_group) advance_before_input();
-        switch_branch(run_.record(position(), input, continues_group));
+        switch_branch(run_.record(branch_time(), input, continues_group));
         if (!continues_group) first = run_.inputs(branch_).size() - 1;
         follow_time_mode(input);
     }
@@ -40,16 +40,15 @@ std::optional<std::size_t> Session::record_inputs(const ApplyInputs& action) {
 // Returns whether the action takes more than a frame, or must wait for one that does.
 bool Session::must_plan(const ApplyInputs& action) const {
     const auto is_long = [&](const sim::Input& input) { return sim::node_of_long_resume(world_, input).has_value(); };
-    return run_.is_resuming_after(position()) ||
-           (std::ranges::any_of(action.inputs, is_long) && !run_.full() && now_ < sim::kLatest);
+    return is_resuming() || (std::ranges::any_of(action.inputs, is_long) && !run_.full() && now_ < sim::kLatest);
 }
 
 // Like record_inputs(), but puts the inputs a microsecond ahead and seeks there. All are kept, because the world to
 // which they apply is not known yet.
 std::optional<std::size_t> Session::plan_inputs(const ApplyInputs& action) {
     if (action.inputs.empty()) return std::nullopt;
-    if (!run_.is_resuming_after(position())) advance_before_input();
-    switch_branch(run_.plan(position(), action.inputs));
+    if (!is_resuming()) advance_before_input();
+    switch_branch(run_.plan(branch_time(), action.inputs));
     for (const sim::Input& input : action.inputs)
         follow_time_mode(input);
     go_to(now_ + 1);
@@ -69,15 +68,15 @@ Session::Result Session::handle(const ApplyInputs& action) {
         return Notice{.is_error = true, .key = "error.impossible_input", .values = {}};
     }
     // An action that comes while a node catches up follows that resume.
-    const history::BranchTime before{branch_, run_.is_resuming_after(position()) ? now_ + 1 : now_};
-    const sim::InputSequence inputs = run_.inputs(branch_);
-    const std::size_t later_actions = count_actions(inputs, inputs.count_until(before.at));
-    const bool in_past = before.at < run_.known_until(branch_);
+    const sim::Position before = is_resuming() ? now_ + 1 : position();
+    const history::BranchId branch_before = branch_;
+    const std::size_t later_actions = count_actions(run_.inputs(branch_), run_.inputs_applied_at(branch_, before));
+    const bool in_past = before < run_.known_until(branch_);
     const sim::MessageId first_new_message = world_.network.next_id();
     const std::optional<std::size_t> first = must_plan(action) ? plan_inputs(action) : record_inputs(action);
     if (!first) return {};
 
-    undo_.add({.before = before,
+    undo_.add({.before = {branch_before, before},
                .after = branch_,
                .input = *first,
                .dropped_actions = later_actions,
@@ -86,11 +85,10 @@ Session::Result Session::handle(const ApplyInputs& action) {
     const bool is_animated = !playing() && !is_seeking();
     if (is_animated && now_ >= before.at + kManualStep) {
         // The manual clock has advanced, which is played like a step.
-        step_origins_.push_back(before.at);
+        step_origins_.push_back(before);
         play_step_from(before.at);
     } else if (is_animated) {
-        // No time has passed, so only what the action has caused is animated.
-        pause_ = {.at = now_, .settled_until = now_ - 1, .first_new_message = first_new_message};
+        animate_action(first_new_message);
     }
     if (later_actions == 0) return {};
     // If nothing later was simulated yet, only scripted inputs are abandoned and the past does not change.
@@ -102,7 +100,7 @@ Session::Result Session::handle(const ApplyInputs& action) {
 Session::Result Session::handle(AddServer) {
     if (!sim::Capabilities(run_.config()).accepts_inputs()) return Notice{.key = "keys.why_told", .values = {}};
     if (world_.node_count() == raft::kMaxNodes) return {};
-    if (run_.is_resuming_after(position())) run_.at({branch_, ++now_}); // only complete moments are played again
+    if (is_resuming()) run_.at({branch_, ++now_}); // only complete moments are played again
     run_.add_server(sim::leader_even_if_paused(world_).value_or(0));
     checkpoints_.clear(); // they are fingerprints of the smaller cluster
     ++version_;
@@ -110,16 +108,22 @@ Session::Result Session::handle(AddServer) {
 }
 
 // In manual mode, each action takes a step of time. At a bookmark it takes 1 µs, so that the bookmark keeps the state
-// that the user has marked. Anything that is known or scripted after this time stays on the old branch.
+// that the user has marked. Anything that is known or scripted after this position stays on the old branch.
 void Session::advance_before_input() {
     const bool is_manual = current_world().config.time_mode == sim::TimeMode::Manual;
-    const bool is_at_bookmark =
-        std::ranges::binary_search(bookmarks_, now_, {}, &sim::Bookmark::at) && now_ < sim::kLatest;
+    const bool is_at_bookmark = !has_pending_actions() && now_ < sim::kLatest &&
+                                std::ranges::count(bookmarks_, sim::Position(now_), &sim::Bookmark::position) > 0;
+    if (has_pending_actions()) {
+        switch_branch(fork_here());
+        run_.at(branch_time());
+    }
+    target_ = now_;
     if (!is_manual && !is_at_bookmark) return;
     const sim::Time step = is_manual ? kManualStep : 1;
-    const bool has_later_history = run_.inputs_after(position()) > 0 || run_.known_until(branch_) > now_ + step;
-    if (has_later_history) switch_branch(run_.fork(position()));
+    const bool has_later_history = run_.inputs_after(branch_time()) > 0 || run_.known_until(branch_) > now_ + step;
+    if (has_later_history) switch_branch(fork_here());
     now_ += step;
+    target_ = now_;
     simulate_until(now_);
 }
 

@@ -79,7 +79,7 @@ struct LastOccurrence {
 
 std::optional<Session::Progress> Session::progress() const {
     if (const auto* seek = std::get_if<Seek>(&activity_))
-        return Progress{.from = seek->from, .to = seek->target, .now = now_, .is_search = false};
+        return Progress{.from = seek->from, .to = seek->target.at, .now = now_, .is_search = false};
     if (const auto* search = std::get_if<StopSearch>(&activity_))
         return Progress{.from = now_, .to = search->latest, .now = search->searched_until, .is_search = true};
     if (const auto* search = std::get_if<EventSearch>(&activity_))
@@ -87,16 +87,24 @@ std::optional<Session::Progress> Session::progress() const {
     return std::nullopt;
 }
 
-void Session::step_to(sim::Time at) {
+void Session::step_to(sim::Position to) {
     set_playing(false);
-    const sim::Time from = now_;
+    const sim::Position from = position();
     const render::Pause pause = pause_;
-    go_to(at);
-    if (!is_seeking() && now_ > from) {
+    const sim::MessageId first_new_message = world_.network.next_id();
+    go_to(to);
+    if (!is_seeking() && now_ > from.at) {
         pause_ = pause; // go_to() has put the picture at rest, which is right only for a jump
-        play_step_from(from);
+        play_step_from(from.at);
+    } else if (!is_seeking() && position() > from) {
+        animate_action(first_new_message);
     }
     update_world();
+}
+
+// No time passes in an action, so only what it has caused is animated.
+void Session::animate_action(sim::MessageId first_new_message) {
+    pause_ = {.at = now_, .settled_until = now_ - 1, .first_new_message = first_new_message};
 }
 
 // Starts to play a step from `from` to the current time. The caller has already simulated up to the end of the step.
@@ -133,17 +141,19 @@ void Session::begin_pause() {
 }
 
 // Messages approach their receivers only for inputs up to the stop time, so that a step of a lesson does not reveal the
-// deliveries of the next step.
+// deliveries of the next step. The same holds for a step that ends before an action.
 render::Motion Session::motion_of(const sim::World& world, const sim::InputSequence& inputs) const {
-    return {.pause = pause_,
-            .approaches = approaches_of(inputs, world, stop_.value_or(sim::kNever)),
-            .opacity = step() != nullptr ? step()->opacity() : 1};
+    const bool ends_before_action = step() != nullptr && history().stops().action_after(target_) != 0;
+    return {
+        .pause = pause_,
+        .approaches = approaches_of(inputs, world, ends_before_action ? target_.at - 1 : stop_.value_or(sim::kNever)),
+        .opacity = step() != nullptr ? step()->opacity() : 1};
 }
 
 // Goes back to where the last step forward began, which may be between two events. Returns false if there was no such
 // step.
 bool Session::return_to_step_origin() {
-    while (!step_origins_.empty() && step_origins_.back() >= now_)
+    while (!step_origins_.empty() && step_origins_.back() >= position())
         step_origins_.pop_back();
     if (step_origins_.empty()) return false;
     go_to(step_origins_.back());
@@ -152,16 +162,29 @@ bool Session::return_to_step_origin() {
 
 Session::Result Session::handle(StepToNextEvent) {
     set_playing(false);
-    step_origins_.push_back(now_);
-    const sim::Time next = run_.next_event(position());
-    if (next <= sim::kLatest) step_to(next);
+    step_origins_.push_back(position());
+    const sim::Time next = has_pending_actions() ? now_ : run_.next_event(branch_time());
+    if (next > sim::kLatest) return {};
+    const bool is_known = simulate_until(next) && world_.events < history().event_count();
+    const sim::Position of_event = is_known ? history().position_of(world_.events + 1) : next;
+    step_to(of_event.at == next ? of_event : next); // an input without an effect has no event
     return {};
 }
 
 Session::Result Session::handle(StepToPreviousEvent) {
     set_playing(false);
-    if (!return_to_step_origin()) go_to(history().event_before(now_));
+    if (return_to_step_origin()) return {};
+    std::uint64_t event = world_.events;
+    while (event > 0 && is_at(history().position_of(event)))
+        --event;
+    go_to(event > 0 ? history().position_of(event) : sim::kStartOfRun);
     return {};
+}
+
+sim::Position Session::previous_stop() const {
+    // An event that is not known yet may continue one of the latest.
+    const auto forecast = forecast_.look_ahead(run_, branch_time(), now_, kSearchEventsPerFrame);
+    return forecast.stops.before(position()).value_or(sim::kStartOfRun);
 }
 
 Session::Result Session::handle(const StepToStop& step) {
@@ -170,21 +193,25 @@ Session::Result Session::handle(const StepToStop& step) {
     if (!step.forward) {
         if (return_to_step_origin()) return {};
         const auto row = history::row_before(known, now_, step.expanded);
-        go_to(std::max(history().stops().before(now_).value_or(0), row && row->is_child ? row->to : 0));
+        go_to(row && row->is_child ? std::max<sim::Position>(previous_stop(), row->to) : previous_stop());
         return {};
     }
-    step_origins_.push_back(now_);
+    step_origins_.push_back(position());
+    if (has_pending_actions()) {
+        step_to({now_, target_.actions + 1});
+        return {};
+    }
     StopSearch search;
     if (const auto row = history::row_after(known, now_, step.expanded); row && row->is_child) {
         search.latest = search.fallback = row->to;
     } else if (!sim::Capabilities(world_).can_simulate()) {
         search.latest = search.fallback = end();
+    } else if (world_.config.time_mode == sim::TimeMode::Manual) {
+        // There are no rounds of heartbeats, and every event has an action, which is a stop.
+        search.latest = search.fallback = std::min(run_.next_event(branch_time()), end());
     } else {
-        // In manual mode there are no rounds of heartbeats, so without a later stop the step goes to the next event.
-        const bool is_manual = world_.config.time_mode == sim::TimeMode::Manual;
-        search.fallback =
-            is_manual ? std::min(run_.next_event(position()), end()) : history::end_of_next_round(run_, position());
-        const sim::Time last_input = has_input_after(now_) ? run_.inputs(branch_).back().at : now_;
+        search.fallback = history::end_of_next_round(run_, branch_time());
+        const sim::Time last_input = has_later_inputs() ? run_.inputs(branch_).back().at : now_;
         search.latest = std::max({search.fallback, last_input, now_ + quiet_duration(world_)});
     }
     if (step.latest < search.latest) search.latest = search.fallback = step.latest;
@@ -194,38 +221,39 @@ Session::Result Session::handle(const StepToStop& step) {
 }
 
 Session::Result Session::handle(const StepTo& step) {
-    std::erase_if(step_origins_, [&](sim::Time origin) { return origin >= std::min(now_, step.at); });
-    if (step.at > now_) step_origins_.push_back(now_);
-    step_to(step.at);
+    std::erase_if(step_origins_, [&](sim::Position origin) { return origin >= std::min(position(), step.position); });
+    if (step.position > position()) step_origins_.push_back(position());
+    step_to(step.position);
     return {};
 }
 
-sim::Time Session::start_of_last_step() const {
+sim::Position Session::start_of_last_step() const {
     if (step() != nullptr) return step()->span().min;
-    const auto origin =
-        std::find_if(step_origins_.rbegin(), step_origins_.rend(), [&](sim::Time at) { return at < now_; });
+    const auto origin = std::find_if(step_origins_.rbegin(), step_origins_.rend(),
+                                     [&](sim::Position earlier) { return earlier < position(); });
     if (origin != step_origins_.rend()) return *origin;
     const history::Stops& stops = history().stops();
-    const sim::Time latest_stop = stops.has_event_at(now_) ? now_ : stops.before(now_).value_or(0);
-    return stops.before(latest_stop).value_or(0);
+    const sim::Position latest_stop =
+        stops.has_event_at(now_) ? position() : stops.before(now_).value_or(sim::kStartOfRun);
+    return stops.before(latest_stop).value_or(sim::kStartOfRun);
 }
 
 void Session::continue_stop_search() {
     StopSearch search = std::get<StopSearch>(activity_);
-    const auto forecast = forecast_.look_ahead(run_, position(), search.latest, kSearchEventsPerFrame);
+    const auto forecast = forecast_.look_ahead(run_, branch_time(), search.latest, kSearchEventsPerFrame);
     if (!forecast.is_complete) {
         search.searched_until = std::max(now_, forecast.final_until);
         activity_ = search;
         return;
     }
     activity_ = Playback{};
-    const sim::Time next = forecast.stops.after(now_).value_or(sim::kNever);
-    step_to(next <= search.latest ? next : search.fallback);
+    const sim::Position next = forecast.stops.after(now_).value_or(sim::kNever);
+    step_to(next.at <= search.latest ? next : search.fallback);
 }
 
 history::StopInterval Session::stop_interval() const {
     const sim::Time latest = now_ + static_cast<sim::Time>(kForecastSeconds * speed_ * sim::kSecond);
-    return forecast_.look_ahead(run_, position(), latest, kForecastEventsPerCall).stops.interval_at(now_);
+    return forecast_.look_ahead(run_, branch_time(), latest, kForecastEventsPerCall).stops.interval_at(now_);
 }
 
 Session::Result Session::handle(const SeekForward& action) {
@@ -236,7 +264,12 @@ Session::Result Session::handle(const SeekForward& action) {
         empty_counter.listen_for(*condition);
         if (lesson::holds(*condition, {world_, empty_counter})) return Notice{.key = "sought.already", .values = {}};
     }
-    activity_ = EventSearch(run_, position(), action.target, latest)
+    for (const sim::Position match : positions_of_matches(action.target, history(), now_)) {
+        if (match <= position()) continue;
+        step_to(match);
+        return {};
+    }
+    activity_ = EventSearch(run_, branch_time(), action.target, latest)
                     .with_outcome(not_found_notice(action.target, "none", action.within, world_.config.names),
                                   action.immediate);
     continue_search();
@@ -245,13 +278,16 @@ Session::Result Session::handle(const SeekForward& action) {
 
 Session::Result Session::handle(const SeekBackward& action) {
     set_playing(false);
-    const std::optional<sim::Time> found = std::visit(LastOccurrence{history(), now_}, action.target);
-    if (!found) {
-        const auto target =
-            std::visit([](const auto& alternative) -> SearchTarget { return alternative; }, action.target);
-        return not_found_notice(target, "earlier", kMessageHorizon, world_.config.names);
+    const auto target = std::visit([](const auto& alternative) -> SearchTarget { return alternative; }, action.target);
+    std::vector<sim::Position> matches = positions_of_matches(target, history(), now_);
+    std::erase_if(matches, [&](sim::Position match) { return match > position() || is_at(match); });
+    if (matches.empty()) {
+        const std::optional<sim::Time> found = std::visit(LastOccurrence{history(), now_}, action.target);
+        if (!found) return not_found_notice(target, "earlier", kMessageHorizon, world_.config.names);
+        matches = positions_of_matches(target, history(), *found);
+        if (matches.empty()) matches.emplace_back(*found);
     }
-    go_to(*found);
+    go_to(matches.back());
     return {};
 }
 
@@ -265,7 +301,9 @@ void Session::continue_search() {
         const bool quiet = search.is_quiescent() && search.at() == search.from();
         pending_notice_ = quiet ? Notice{.key = "keys.why_quiet", .values = {}} : search.not_found_notice();
     } else if (search.immediate()) {
-        step_to(search.at());
+        simulate_until(search.at());
+        const std::vector<sim::Position> matches = positions_of_matches(search.target(), history(), search.at());
+        step_to(matches.empty() ? search.at() : matches.front());
     } else {
         activity_ = Playback{.is_playing = true, .pause_at = search.at()};
     }

@@ -23,14 +23,14 @@ bool UndoHistory::has_branch_change() const {
                        [](const Step& step) { return step.changes_branch(); });
 }
 
-std::optional<history::BranchTime> UndoHistory::undo_branch(history::Run& run) {
+std::optional<BranchPosition> UndoHistory::undo_branch(history::Run& run) {
     std::size_t step = done_;
     while (!steps_[step - 1].changes_branch())
         --step;
     return go_to(run, step - 1);
 }
 
-std::optional<history::BranchTime> UndoHistory::go_to(history::Run& run, std::size_t steps) {
+std::optional<BranchPosition> UndoHistory::go_to(history::Run& run, std::size_t steps) {
     // Restore or re-delete the branches that the affected steps deleted.
     for (std::size_t step = done_; step > steps; --step)
         run.restore(steps_[step - 1].deleted);
@@ -55,8 +55,7 @@ std::optional<history::BranchTime> UndoHistory::go_to(history::Run& run, std::si
         temporary_branch_ = current;
     }
     const bool is_undo = steps < before;
-    const sim::Time at = is_undo ? steps_[steps].before.at : steps_[steps - 1].at;
-    return history::BranchTime{current, at};
+    return BranchPosition{current, is_undo ? steps_[steps].before.position : steps_[steps - 1].at};
 }
 
 } // namespace app

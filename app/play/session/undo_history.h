@@ -10,12 +10,19 @@
 
 namespace app {
 
+struct BranchPosition {
+    history::BranchId branch = 0;
+    sim::Position position;
+
+    friend bool operator==(const BranchPosition&, const BranchPosition&) = default;
+};
+
 class UndoHistory {
   public:
     // One action: inputs that extended a branch or started a new one, a switch to another branch, or a deletion of
     // branches.
     struct Step {
-        history::BranchTime before;
+        BranchPosition before;
         history::BranchId after = 0;
         std::size_t input = 0;           // the index of its first input in the inputs of `after`
         std::size_t dropped_actions = 0; // the number of later actions on the old branch that the new branch lacks
@@ -42,10 +49,11 @@ class UndoHistory {
     bool has_branch_change() const;
 
     // These change the run and return the position to show, or nullopt to stay. There must be a step to undo or redo.
-    std::optional<history::BranchTime> undo(history::Run& run) { return go_to(run, done_ - 1); }
-    std::optional<history::BranchTime> redo(history::Run& run) { return go_to(run, done_ + 1); }
+    std::optional<BranchPosition> undo(history::Run& run) { return go_to(run, done_ - 1); }
+    std::optional<BranchPosition> redo(history::Run& run) { return go_to(run, done_ + 1); }
+    std::optional<BranchPosition> undo_all(history::Run& run) { return go_to(run, 0); }
     // Undoes everything back to before the latest step that started another branch.
-    std::optional<history::BranchTime> undo_branch(history::Run& run);
+    std::optional<BranchPosition> undo_branch(history::Run& run);
 
     // Returns whether `current` was created by undoing the latest actions of the branch `other`.
     bool is_undone_prefix_of(history::BranchId current, history::BranchId other) const {
@@ -54,7 +62,7 @@ class UndoHistory {
 
   private:
     // Undoes or redoes steps until this many are in effect.
-    std::optional<history::BranchTime> go_to(history::Run& run, std::size_t steps);
+    std::optional<BranchPosition> go_to(history::Run& run, std::size_t steps);
 
     std::vector<Step> steps_;
     std::size_t done_ = 0;                              // the number of steps in effect; the rest are undone

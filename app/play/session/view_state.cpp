@@ -302,18 +302,13 @@ void forget_stale_message_targets(ViewState& view_state, const Session& session)
     sim::Time common_until = -1; // the previous branch and the current one are equal up to this time
     for (history::BranchId previous = 0; previous < run.branch_count(); ++previous) {
         if (run.identity(previous) == view_state.inputs_identity)
-            common_until = run.common_until(previous, session.position().branch);
+            common_until = run.common_until(previous, session.branch());
     }
     for (std::optional<render::Target>* target : {&view_state.selected, &view_state.hovered}) {
         if (!is_message(*target)) continue;
         const sim::InFlight* message = session.world().network.find(std::get<render::MessageTarget>(**target).message);
         if (message == nullptr || message->sent > common_until) target->reset();
     }
-}
-
-bool is_current_event(std::uint64_t number, const Session& session) {
-    const history::History& history = session.history();
-    return number >= 1 && number <= history.event_count() && history.event(number).record.at == session.now();
 }
 
 struct QuestionEntry {
@@ -366,20 +361,19 @@ void sync_with_session(ViewState& view_state, const Session& session) {
         drop_missing_nodes(view_state, session.world());
     }
     const bool compared_branch_exists = view_state.compared_branch && session.run().has(*view_state.compared_branch);
-    if (!compared_branch_exists || *view_state.compared_branch == session.position().branch)
-        view_state.compared_branch.reset();
-    if (session.now() < view_state.now) {
+    if (!compared_branch_exists || *view_state.compared_branch == session.branch()) view_state.compared_branch.reset();
+    if (session.position() < view_state.position) {
         view_state.held_requests.clear();
         rewind_exchange(view_state, session.world());
     }
-    if (view_state.now != session.now()) follow_playhead(view_state, session.now());
+    if (view_state.position.at != session.now()) follow_playhead(view_state, session.now());
     const bool changed = view_state.inputs_identity != session.identity() || view_state.version != session.version() ||
-                         view_state.now != session.now();
+                         view_state.position != session.position();
     if (changed) view_state.seconds_unchanged = 0;
-    if (changed || !is_current_event(view_state.explained_event, session)) view_state.explained_event = 0;
+    if (changed || view_state.explained_event > session.world().events) view_state.explained_event = 0;
     view_state.inputs_identity = session.identity();
     view_state.version = session.version();
-    view_state.now = session.now();
+    view_state.position = session.position();
 }
 
 void reset_for_new_screen(ViewState& view_state) {

@@ -94,7 +94,7 @@ struct ViewState : RunView {
     // The state of the session at the last sync_with_session().
     history::Identity inputs_identity;
     std::uint64_t version = 0;
-    sim::Time now = 0;
+    sim::Position position;
     double seconds_unchanged = 0; // since any of the three fields above changed
 
     // Returns the selected node if a node or one of its entries is selected.

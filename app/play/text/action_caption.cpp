@@ -129,6 +129,21 @@ std::string crashed_leader_text(raft::NodeSet crashed, const sim::World& world, 
     return fill_caption("caption.left_behind", facts, catalog);
 }
 
+// A message that was sent into a cut still seems to be on its way when the link is restored. Returns an empty string
+// unless such a message would have made a difference: it brings a higher term, or is not part of replication,
+// which the next heartbeat repeats.
+std::string lost_messages_text(const sim::World& world, const Catalog& catalog) {
+    raft::NodeSet receivers;
+    for (const sim::InFlight* in_flight : world.network.in_flight()) {
+        const raft::Message& message = in_flight->message;
+        if (!sim::is_lost_on_restored_link(world, *in_flight) || !world.servers[message.to].up) continue;
+        const raft::Term term = world.servers[message.to].node.current_term;
+        const bool is_sent_again_soon = raft::entries_sent_by(message.body) || raft::is_replication_reply(message.body);
+        if (message.term > term || (message.term == term && !is_sent_again_soon)) receivers.insert(message.to);
+    }
+    return receivers.empty() ? std::string() : fill_caption("caption.lost_in_cut", {.nodes = receivers}, catalog);
+}
+
 std::string note_of_action(const sim::Input& input, raft::NodeSet nodes, const sim::World& world,
                            const Catalog& catalog) {
     if (std::holds_alternative<sim::Pause>(input)) return std::string(catalog.get("caption.pause.note"));
@@ -138,7 +153,11 @@ std::string note_of_action(const sim::Input& input, raft::NodeSet nodes, const s
         const std::string text = crashed_leader_text(nodes, world, catalog);
         return text.empty() ? consequence_text(world, catalog) : text;
     }
-    if (sim::traits_of(input).acts_on == sim::ActsOn::Links) return consequence_text(world, catalog);
+    if (sim::traits_of(input).acts_on == sim::ActsOn::Links) {
+        const bool restores = sim::traits_of(input).meaning == sim::InputMeaning::Repair;
+        const std::string text = restores ? lost_messages_text(world, catalog) : std::string();
+        return text.empty() ? consequence_text(world, catalog) : text;
+    }
     return {};
 }
 

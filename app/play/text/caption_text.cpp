@@ -6,6 +6,7 @@
 #include "app/framework/text/text_analysis.h"
 #include "app/play/text/event_list_text.h"
 #include "app/play/text/input_group_text.h"
+#include "raft/core/join.h"
 
 namespace app {
 
@@ -47,6 +48,18 @@ std::string fill_caption(std::string_view key, const CaptionFacts& facts, const 
 
 std::string full_sentence(std::string_view clause, const Catalog& catalog) {
     return catalog.fill("story.sentence", {{"what", clause}});
+}
+
+std::string joined_clauses(std::span<const std::string> clauses, const Catalog& catalog) {
+    if (clauses.size() == 1) return clauses.front();
+    const std::string first = raft::join(clauses.first(clauses.size() - 1), catalog.get("caption.comma"));
+    return catalog.fill("caption.and", {{"first", first}, {"second", clauses.back()}});
+}
+
+std::string clause_of(std::string sentence, const Catalog& catalog) {
+    const std::string full_stop = full_sentence("", catalog);
+    if (sentence.ends_with(full_stop)) sentence.resize(sentence.size() - full_stop.size());
+    return sentence;
 }
 
 std::string note_of_reason(const std::string& reason, const Catalog& catalog) {

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -57,6 +58,11 @@ std::string fill_caption(std::string_view key, const CaptionFacts& facts, const 
 // These turn the title and the detail of a Sentence into the two lines of a caption.
 std::string full_sentence(std::string_view clause, const render::Catalog& catalog);
 std::string note_of_reason(const std::string& reason, const render::Catalog& catalog);
+
+// Removes the full stop, so that the sentence can become a part of another.
+std::string clause_of(std::string sentence, const render::Catalog& catalog);
+// Joins clauses with commas and a last "and". There must be at least one.
+std::string joined_clauses(std::span<const std::string> clauses, const render::Catalog& catalog);
 
 // Describes one event in the words of the event list, with only the condition that decided it.
 Caption caption_of_event(const history::History& history, const history::RecordedEvent& event,

@@ -19,7 +19,10 @@ namespace {
 
 using render::Catalog;
 
-// The most important event of one node at this time. The newest one wins a tie.
+// A node, and the number of this time's actions that precede its event. An action does not hide what came before it.
+using NodeAtPosition = std::pair<raft::NodeId, std::uint32_t>;
+
+// The most important event of one node at one position. The newest one wins a tie.
 struct MostImportant {
     std::size_t index = 0; // in the list of all events
     int weight = 0;
@@ -39,6 +42,7 @@ struct ShownEvent {
     const history::Page* page = nullptr;
     const history::Record* record = nullptr;
     bool is_primary = false; // it gets a sentence
+    std::size_t primary = 0; // otherwise: the index of the event whose sentence lists it
 };
 
 // Returns the highest index that each node commits at this time.
@@ -54,19 +58,29 @@ std::map<raft::NodeId, raft::Index> commits_at(const history::History& history, 
 // Adds the events to the text, in order.
 void describe_all(const std::vector<ShownEvent>& events, const history::History& history, const Catalog& catalog,
                   MomentText& text) {
+    const auto describe = [&](const ShownEvent& event) {
+        Sentence sentence = sentence_of(*event.page, *event.record, history.newest_world().node_count(), catalog);
+        if (history::is_wrong_answer(*event.record, history.operations())) mark_as_wrong(sentence, catalog);
+        return sentence;
+    };
+    std::map<std::size_t, std::vector<std::string>> other_titles; // by ShownEvent::primary
+    std::map<std::size_t, std::size_t> omitted;                   // likewise
     std::size_t others = 0;
-    for (const auto& [page, record, is_primary] : events) {
-        if (!is_primary && ++others > kMaxOtherEvents) continue;
-        Sentence sentence = sentence_of(*page, *record, history.newest_world().node_count(), catalog);
-        if (history::is_wrong_answer(*record, history.operations())) mark_as_wrong(sentence, catalog);
-        if (is_primary) {
-            text.sentences.push_back(std::move(sentence));
-        } else if (std::ranges::count(text.other_titles, sentence.title) == 0) {
-            text.other_titles.push_back(std::move(sentence.title));
+    for (const ShownEvent& event : events) {
+        if (event.is_primary) continue;
+        if (++others > kMaxOtherEvents) {
+            ++omitted[event.primary];
+            continue;
         }
+        std::vector<std::string>& titles = other_titles[event.primary];
+        if (std::string title = describe(event).title; std::ranges::count(titles, title) == 0)
+            titles.push_back(std::move(title));
     }
-    if (others > kMaxOtherEvents)
-        text.other_titles.push_back(catalog.fill("why.more", {{"count", std::to_string(others - kMaxOtherEvents)}}));
+    for (const auto& [primary, count] : omitted)
+        other_titles[primary].push_back(catalog.fill("why.more", {{"count", std::to_string(count)}}));
+    for (std::size_t i = 0; i < events.size(); ++i) {
+        if (events[i].is_primary) text.sentences.emplace_back(describe(events[i])).other_titles = other_titles[i];
+    }
 }
 
 // Returns whether the event must be shown even if the same node does something more important at that moment.
@@ -98,6 +112,13 @@ std::optional<Sentence> abandoned_change_sentence(const history::Highlights& hig
 
 } // namespace
 
+std::vector<std::string> other_titles_of(const std::vector<Sentence>& sentences) {
+    std::vector<std::string> titles;
+    for (const Sentence& sentence : sentences)
+        titles.insert(titles.end(), sentence.other_titles.begin(), sentence.other_titles.end());
+    return titles;
+}
+
 void mark_as_wrong(Sentence& answer, const Catalog& catalog) {
     answer.tone = history::Tone::Trouble;
     answer.title = catalog.fill("event.wrong_answer", {{"answer", answer.title}});
@@ -108,7 +129,10 @@ MomentText text_of_moment(const history::History& history, sim::Time at, bool in
     const int nodes = history.newest_world().node_count();
     std::vector<ShownEvent> all;
     std::optional<std::map<raft::NodeId, raft::Index>> commits;
-    std::map<raft::NodeId, MostImportant> by_node;
+    std::map<NodeAtPosition, MostImportant> by_node;
+    const auto key_of = [&](const history::Page& page, const history::Record& record) {
+        return NodeAtPosition(record.node, history.stops().position_of(at, page.number_of(record)).actions);
+    };
     std::vector<AppliedInput> inputs;
     MomentText text;
     for (const auto& [page, record] : history.events(at, at)) {
@@ -138,13 +162,16 @@ MomentText text_of_moment(const history::History& history, sim::Time at, bool in
         const bool belongs_to_node = record.node < raft::kMaxNodes;
         all.push_back({&page, &record, !belongs_to_node || has_own_line(page, record)});
         if (!belongs_to_node) continue;
-        MostImportant& important = by_node[record.node];
+        MostImportant& important = by_node[key_of(page, record)];
         if (weight >= important.weight) important = {index, weight};
     }
 
     // The most important event of each node gets a sentence.
     for (const auto& [node, important] : by_node)
         all[important.index].is_primary = true;
+    for (ShownEvent& event : all) {
+        if (!event.is_primary) event.primary = by_node[key_of(*event.page, *event.record)].index;
+    }
     describe_all(all, history, catalog, text);
     // Inputs are described by group, in their place among the events.
     for (Sentence& sentence : input_group_sentences(inputs, nodes, catalog)) {
@@ -267,6 +294,7 @@ Sentence sentence_of_grouped_row(const history::History& history, const history:
     sentence.number = highlights.all()[highlight.row].number;
     sentence.detail.clear();
     sentence.parts.clear();
+    sentence.other_titles.clear();
     if (highlight.similar_step == history::SimilarStep::ElectionWithoutMajority) {
         sentence.title = failed_elections_text(group, catalog);
         sentence.node = raft::kNobody;

@@ -14,14 +14,16 @@ namespace app {
 
 // The text of everything that happens at one time of a run.
 struct MomentText {
-    std::vector<Sentence> sentences;       // in order; mostly one for each node, client and input
-    std::vector<std::string> other_titles; // titles of the less important events of the same nodes
-    bool has_input = false;                // the user did something
+    std::vector<Sentence> sentences; // in order; mostly one for each input, and for each node and client between inputs
+    bool has_input = false;          // the user did something
 };
 
 // With `include_minor`, heartbeats and other minor events are included.
 MomentText text_of_moment(const history::History& history, sim::Time at, bool include_minor,
                           const render::Catalog& catalog);
+
+// Joins the Sentence::other_titles of all sentences.
+std::vector<std::string> other_titles_of(const std::vector<Sentence>& sentences);
 
 // Changes the sentence of a client's answer to say that the answer is wrong.
 void mark_as_wrong(Sentence& answer, const render::Catalog& catalog);

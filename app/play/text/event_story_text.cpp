@@ -57,21 +57,12 @@ StorySummary request_summary(const EventStory& request, StorySummary summary, co
     return summary;
 }
 
-StorySummary election_summary(const EventStory& election, const StorySummary& newest, const history::History& history,
-                              const sim::World& world, const Catalog& catalog) {
-    const std::string term = std::to_string(election.term);
-    if (election.leader != raft::kNobody) {
-        return {catalog.fill("line.wins", {{"node", node_name(election.leader, catalog)}, {"term", term}}),
-                Tone::Candidate, election.outcome_event};
-    }
-    if (history.outline().won_at(election.term) <= world.now) return newest;
-    const why::OpenElection open = why::open_election(election.term, election.start, history, world);
-    if (open.since_event == 0) return newest; // Pre-Vote asks about a term that no node has reached yet
-    return {catalog.fill(open.candidates.empty() ? "line.no_winner" : "line.candidates",
-                         {{"nodes", listed_names(open.candidates, catalog)},
-                          {"count", std::to_string(open.candidates.size())},
-                          {"term", term}}),
-            Tone::Candidate, open.since_event};
+StorySummary election_summary(const EventStory& election, const StorySummary& newest, const Catalog& catalog) {
+    if (election.outcome_event == 0) return newest; // it is a round of Pre-Vote
+    return {
+        catalog.fill(election.leader != raft::kNobody ? "line.wins" : "line.candidate",
+                     {{"node", listed_names(election.candidates, catalog)}, {"term", std::to_string(election.term)}}),
+        Tone::Candidate, election.outcome_event};
 }
 
 } // namespace
@@ -83,10 +74,11 @@ StorySummary summary_of(const EventStory& story, const StorySummary& newest, con
     };
     switch (story.kind) {
         case EventStory::Kind::Request: return request_summary(story, newest, history, world, catalog);
-        case EventStory::Kind::Election: return election_summary(story, newest, history, world, catalog);
+        case EventStory::Kind::Election: return election_summary(story, newest, catalog);
         case EventStory::Kind::FutileElections:
-            if (story.steps.size() == 1 || story.candidates.empty()) break;
-            return {title("line.futile", story.candidates), Tone::Candidate, newest.event};
+            if (story.steps.size() == 1) return {newest.title, newest.tone, story.last_campaign_event};
+            if (story.candidates.empty()) break;
+            return {title("line.futile", story.candidates), Tone::Candidate, story.outcome_event};
         case EventStory::Kind::Repair:
             if (!story.overwritten.empty())
                 return {title("line.overwrites", story.overwritten), Tone::Follower, story.outcome_event};

@@ -17,7 +17,7 @@ namespace app {
 struct EventStory {
     enum class Kind : std::uint8_t {
         Request,
-        Election,
+        Election,        // the campaign of one candidate in one term
         FutileElections, // elections whose candidates cannot get replies from a majority
         Repair,
         StepDown, // of a leader
@@ -32,14 +32,14 @@ struct EventStory {
 
     Kind kind = Kind::Other;
     std::vector<Step> steps = {};
-    sim::Time start = 0;
-    std::uint64_t outcome_event = 0; // the win of an election, or the last event that the title of a repair names
+    std::uint64_t outcome_event = 0; // the event that has made its title true, unless it is a request
 
-    // An election has its term, its candidates and its winner. A repair has the leader that sends the entries,
-    // and a step-down the former leader.
+    // An election has its term and its candidate, which is the leader once it has won. A repair has the leader that
+    // sends the entries, and a step-down the former leader.
     raft::Term term = 0;
     raft::NodeSet candidates = {};
     raft::NodeId leader = raft::kNobody;
+    std::uint64_t last_campaign_event = 0; // of futile elections; their first event if no campaign begins in them
 
     // These fields describe a request.
     sim::ClientEvent client = {}; // the newest event of its client

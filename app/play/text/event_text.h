@@ -22,11 +22,12 @@ struct Sentence {
     raft::NodeId node = raft::kNobody;
     history::Tone tone = history::Tone::Quiet;
     std::string title;
-    std::string detail;                        // may be empty
-    std::string citation;                      // "AppendEntries 2 · §5.3"; may be empty
-    std::optional<raft::Rule> rule = {};       // the rule that decided, if there is one
-    std::optional<raft::Mistake> mistake = {}; // the mistake that the node made, if any
-    std::vector<std::string> parts = {};       // one text per input, if the sentence describes several inputs
+    std::string detail;                         // may be empty
+    std::string citation;                       // "AppendEntries 2 · §5.3"; may be empty
+    std::optional<raft::Rule> rule = {};        // the rule that decided, if there is one
+    std::optional<raft::Mistake> mistake = {};  // the mistake that the node made, if any
+    std::vector<std::string> parts = {};        // one text per input, if the sentence describes several inputs
+    std::vector<std::string> other_titles = {}; // in the event list: what else its node does at the same position
 };
 
 // Which conditions the reason of a granted request names.

@@ -6,8 +6,9 @@
 #include "app/framework/text/short_text.h"
 #include "app/play/text/action_caption.h"
 #include "app/play/text/event_list_text.h"
+#include "app/play/text/phase_caption.h"
 #include "app/play/text/status_caption.h"
-#include "raft/core/join.h"
+#include "raft/core/membership.h"
 #include "raft/history/replay.h"
 #include "raft/sim/capabilities.h"
 #include "raft/why/safety/voters.h"
@@ -180,22 +181,21 @@ class StopWriter {
         clauses.reserve(voters.size());
         for (const auto& [candidate, nodes] : voters)
             clauses.push_back(fill_caption("caption.votes", {.peer = candidate, .nodes = nodes}, catalog_));
-        std::string all = clauses.back();
-        clauses.pop_back();
-        if (!clauses.empty()) {
-            all = catalog_.fill("caption.and",
-                                {{"first", raft::join(clauses, catalog_.get("caption.comma"))}, {"second", all}});
-        }
-        caption_.text = full_sentence(all, catalog_);
+        caption_.text = full_sentence(joined_clauses(clauses, catalog_), catalog_);
         // With a flaw, a node may have forgotten a vote.
         if (is_correct_raft()) caption_.note = text(voters.size() > 1 ? "caption.one_vote" : "caption.votes.note");
     }
 
-    void describe_refusals() {
-        std::string_view reason = "caption.outdated_term";
-        if (record().rule == raft::Rule::VoteOnlyIfUpToDate) reason = "caption.refuses.log";
-        if (record().rule == raft::Rule::VoteOncePerTerm) reason = "caption.refuses.voted";
-        say("caption.refuses", reason);
+    void describe_refusals() { say("caption.refuses", key_of_refusal()); }
+
+    // Returns the key of the reason for which a vote or a pre-vote is refused.
+    std::string_view key_of_refusal() const {
+        switch (record().rule) {
+            case raft::Rule::VoteOnlyIfUpToDate: return "caption.refuses.log";
+            case raft::Rule::VoteOncePerTerm: return "caption.refuses.voted";
+            case raft::Rule::DisregardCandidates: return "caption.refuses.has_leader";
+            default: return "caption.outdated_term";
+        }
     }
 
     void describe_tally() {
@@ -316,6 +316,7 @@ class StopWriter {
         caption_.text = text("caption.commits");
         if (answers > 0)
             caption_.text = text(answers == 1 ? "caption.commits_and_answers" : "caption.commits_and_answers_all");
+        describe_committed_configuration();
         // The step that commits a configuration may also append the next one.
         for (const history::RecordedEvent& event : last_step()) {
             if (event.record.is(NodeEventKind::AppendsRequest) && event.number() > last_.number())
@@ -325,6 +326,30 @@ class StopWriter {
         if (configuration.is_joint() || configuration != node().configuration) return;
         facts_.quorum = configuration.quorum(last_.page.holders_of(record()));
         explain_majority(facts_.first < facts_.index ? "caption.commits.several" : "caption.commits.note");
+    }
+
+    // Says who has joined or left, if the entries include a configuration that was not committed before.
+    void describe_committed_configuration() {
+        const raft::Node& earlier = before_.servers[record().node].node;
+        const raft::Index known = std::max(facts_.first - 1, before_.committed.index);
+        if (known < earlier.snapshot.last_index() || known > earlier.log.last_index()) return;
+        if (known >= facts_.index || facts_.index > node().log.last_index()) return;
+        const raft::Index index = node().log.last_configuration_index(known, facts_.index);
+        if (index == 0) return;
+        const raft::Configuration next = raft::configuration_of(node().log.at(index).command);
+        const raft::Configuration last = raft::configuration_at(earlier, known).configuration;
+        raft::NodeSet old_members = last.is_joint() ? last.old_members : last.members;
+        if (next.is_joint()) old_members = next.old_members;
+        std::vector<std::string> clauses;
+        const auto add = [&](std::string_view key, raft::NodeSet nodes) {
+            if (!nodes.empty()) clauses.push_back(fill_caption(key, {.nodes = nodes, .index = index}, catalog_));
+        };
+        add(next.is_joint() ? "caption.members.joining" : "caption.members.joined", next.members.without(old_members));
+        add(next.is_joint() ? "caption.members.leaving" : "caption.members.left", old_members.without(next.members));
+        if (clauses.empty()) return;
+        caption_.text = catalog_.fill(
+            "caption.commits_change",
+            {{"first", clause_of(text("caption.commits"), catalog_)}, {"second", joined_clauses(clauses, catalog_)}});
     }
 
     void describe_missing_commit() {
@@ -395,6 +420,10 @@ class StopWriter {
             if (asks && !world_.servers[record().peer].up) caption_.note = text("caption.asks.down");
             return;
         }
+        if (record().is(NodeEventKind::RefusesPreVote)) {
+            caption_.note = text(key_of_refusal());
+            return;
+        }
         // The catalog has a plain note for each event whose full reason is too long for a caption. It may depend on the
         // rule.
         std::string key = "caption.about." + std::string(raft::name_of(node_event().kind));
@@ -436,8 +465,10 @@ Caption caption_of_stop(const history::Run& run, history::BranchTime position, c
     const history::Stops::Contents stop = history.stops().contents_at(position.at);
     const sim::Cursor before = history::replay_before(run, position);
     const history::WorldAt world(run, position);
-    Caption caption;
-    if (!stop.events.empty()) caption = StopWriter(history, stop, before.world(), *world, catalog).write();
+    const auto write = [&](const history::Stops::Contents& contents) {
+        return StopWriter(history, contents, before.world(), *world, catalog).write();
+    };
+    const Caption caption = stop.events.empty() ? Caption{} : caption_of_phase(stop, history, write, catalog);
     if (stop.action == 0) return caption;
     return caption_of_action(history, stop.action, caption, *world, catalog);
 }

@@ -11,6 +11,7 @@
 #include "raft/core/join.h"
 #include "raft/core/rules.h"
 #include "raft/sim/capabilities.h"
+#include "raft/sim/presets.h"
 #include "raft/why/safety/voters.h"
 #include "render/scene/format.h"
 
@@ -100,7 +101,8 @@ void add_unusual_timing(const sim::World& world, const Catalog& catalog, std::ve
     };
     if (timing.election != defaults.election) add("conditions.election", render::milliseconds(timing.election));
     if (timing.heartbeat != defaults.heartbeat) add("conditions.heartbeat", render::milliseconds(timing.heartbeat));
-    if (timing.latency != defaults.latency) add("conditions.latency", render::milliseconds(timing.latency));
+    if (timing.latency != defaults.latency && timing.latency != sim::kLatencyOfSetUp)
+        add("conditions.latency", render::milliseconds(timing.latency));
     if (timing.disk > 0) add("conditions.disk", render::milliseconds(timing.disk));
 }
 

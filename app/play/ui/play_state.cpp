@@ -23,6 +23,7 @@ std::string run_for_reload(const Workspace& workspace) {
     const Session& session = last_session(workspace);
     file::Scenario scenario = session.scenario();
     scenario.until = session.seek_target().value_or(session.now());
+    scenario.now_actions = session.position().actions;
     return file::write_compactly(scenario);
 }
 

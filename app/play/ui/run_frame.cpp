@@ -107,6 +107,7 @@ struct RunPainter {
 
     void draw_bars_above() const;
     void draw_unusual_settings() const;
+    bool hides_request_box() const;
     void draw_stage(const SingleStagePlan& plan) const;
     void draw_stage(const ComparisonPlan& plan) const;
     void draw_side_panel() const;
@@ -145,6 +146,19 @@ void RunPainter::draw_unusual_settings() const {
 
 // The table of logs is a part of the stage's scene, so the stage's window includes the column that the table is in. The
 // side panel lies on top of the rest of that column.
+// A prepared run needs no requests, so in a lecture the box waits until the lecturer reaches for it.
+bool RunPainter::hides_request_box() const {
+    const ImGuiIO& io = ImGui::GetIO();
+    const bool has_moved = io.MouseDelta.x != 0 || io.MouseDelta.y != 0;
+    const render::Rect window{0, 0, io.DisplaySize.x, io.DisplaySize.y}; // MainWindow moves a parked pointer out of it
+    memory.is_pointer_in_use =
+        window.contains({io.MousePos.x, io.MousePos.y}) && (memory.is_pointer_in_use || has_moved);
+    const bool uses_keyboard = context.requests.focuses_request_box || context.view_state.keyboard_focus ||
+                               io.WantTextInput || context.view_state.request_revealed;
+    return context.window.is_lecture_item && context.lesson == nullptr && style.touch_size <= 0 &&
+           !memory.is_pointer_in_use && !uses_keyboard;
+}
+
 void RunPainter::draw_stage(const SingleStagePlan& plan) const {
     const render::Rect& rect = layout.stage.rect;
     const RegionWindow window(style, {rect.x, rect.y, plan.stage.size.x, rect.height},
@@ -154,9 +168,14 @@ void RunPainter::draw_stage(const SingleStagePlan& plan) const {
     memory.stage_corner = {rect.x, rect.y};
     memory.stage = stage(style, context, layout.focus, plan.stage, stage_memory(), actions);
     corner_buttons(style, context, memory.stage, plan.corner_button, actions);
-    if (plan.controls.height > 0) {
+    StageControlsPlan controls = plan.controls;
+    if (hides_request_box()) {
+        controls.request.reset(); // its space stays, so that the nodes do not move
+        memory.value = {};
+    }
+    if (controls.height > 0) {
         ImGui::SetCursorPos({0, plan.stage.size.y});
-        stage_controls(style, context, plan.controls, {memory.stage, memory.stage_corner, memory.value}, actions);
+        stage_controls(style, context, controls, {memory.stage, memory.stage_corner, memory.value}, actions);
     }
     run_caption(style, context, plan.caption, actions);
 }

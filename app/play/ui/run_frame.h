@@ -33,6 +33,7 @@ struct FrameMemory {
     render::Point stage_corner;           // the screen position of `stage`
     std::optional<Region> focused_region; // the region that has the keyboard focus
     bool needs_notice_margin = false;     // see NoticePlacement
+    bool is_pointer_in_use = false;       // it has moved since the screen was opened, and since the last key
 
     // Returns whether the user is drawing a line on the stage, or dragging the value.
     bool is_dragging() const { return gesture.active() || value.is_dragged; }

@@ -2,15 +2,30 @@
 // next.
 #include <algorithm>
 
+#include "app/play/commands/message_commands.h"
 #include "app/play/commands/step_commands.h"
 #include "app/play/ui/run_screen.h"
-#include "raft/sim/capabilities.h"
 
 namespace app {
 namespace {
 
 // The last word of a lesson's step while its question is open.
 constexpr std::string_view kAskingWord = "question";
+
+// The step of a run is its time in microseconds. If actions of that time are still to come, a second word counts those
+// that have happened.
+LectureStep step_of_position(sim::Position position) {
+    LectureStep step{std::to_string(position.at)};
+    if (position.actions != sim::kAllActions) step.push_back(std::to_string(position.actions));
+    return step;
+}
+
+sim::Position position_of_step(const LectureStep& step) {
+    if (step.empty()) return sim::kStartOfRun;
+    const auto at = static_cast<sim::Time>(std::min<std::uint64_t>(step_number(step), sim::kLatest));
+    if (step.size() == 1) return at;
+    return {at, static_cast<std::uint32_t>(std::min<std::uint64_t>(step_number({step[1]}), sim::kAllActions))};
+}
 
 void drop_farewell(lesson::CompiledLesson& compiled, std::string_view chapter_id) {
     std::vector<lesson::Chapter>& chapters = compiled.lesson.chapters;
@@ -38,12 +53,9 @@ ScreenOrProblem run_screen_for_lecture(const Workspace& workspace, OpenedFile op
 // with an input or the lecturer has made one. The cluster then gets two election timeouts to react.
 sim::Time RunScreen::end_in_lecture() const {
     const Session& session = document_.session();
-    const sim::World& world = session.world();
-    if (!sim::Capabilities(world).can_simulate()) return end_;
-    const sim::InputSequence inputs = session.run().inputs(session.position().branch);
-    const sim::Time last_input = inputs.empty() ? 0 : inputs.back().at;
-    if (last_input < end_ && !session.undo_history().can_undo()) return end_;
-    return std::max(end_, last_input + 2 * sim::election_timeouts(world).max);
+    const sim::InputSequence inputs = session.run().inputs(session.branch());
+    const bool is_changed = session.undo_history().can_undo();
+    return std::max(end_, end_with_reaction(inputs, is_changed ? 0 : end_, session.world()));
 }
 
 // If the search takes too long, the result is true, and the step itself continues the search.
@@ -51,9 +63,11 @@ bool RunScreen::has_stop_before_end() const {
     constexpr std::uint64_t kMaxEvents = 200'000;
     const Session& session = document_.session();
     if (session.world().config.time_mode == sim::TimeMode::Manual) return !session.waits_for_user();
+    if (!session.is_at(session.now())) return true; // actions of this time are still to come
     history::StopForecast forecast;
-    const auto ahead = forecast.look_ahead(session.run(), session.position(), end_in_lecture(), kMaxEvents);
-    return !ahead.is_complete || ahead.stops.after(session.now()).value_or(sim::kNever) <= end_in_lecture();
+    const auto ahead =
+        forecast.look_ahead(session.run(), {session.branch(), session.now()}, end_in_lecture(), kMaxEvents);
+    return !ahead.is_complete || ahead.stops.after(session.now()).value_or(sim::kNever).at <= end_in_lecture();
 }
 
 bool RunScreen::show_next_step(Actions& consequences) {
@@ -63,19 +77,50 @@ bool RunScreen::show_next_step(Actions& consequences) {
         return true;
     }
     const Session& session = document_.session();
-    if (!has_stop_before_end()) return false;
-    append(consequences, next_event({.session = session,
-                                     .world = session.world(),
-                                     .view_state = view_state_,
-                                     .overlays = overlays_,
-                                     .message = data_.message}));
+    const CommandState state{.session = session,
+                             .world = session.world(),
+                             .view_state = view_state_,
+                             .overlays = overlays_,
+                             .message = data_.message};
+    if (exchange_goes_on(state) || has_stop_before_end()) {
+        append(consequences, next_event(state));
+        return true;
+    }
+    if (ends_with_conclusion() && session.now() < end_in_lecture()) {
+        consequences = {OpenMessage{}, StepTo{end_in_lecture()}};
+        return true;
+    }
+    // A clicker alone must lead to the steps that a "what if?" has left out.
+    if (!has_left_prepared_run() || !has_prepared_steps_left_) return false;
+    consequences = {OpenMessage{}, UndoAll{}};
     return true;
+}
+
+// The lecturer's own run ends where they have left it. If that is no stop, its caption says how things stand.
+bool RunScreen::ends_with_conclusion() const {
+    const bool is_timed = document_.session().world().config.time_mode == sim::TimeMode::Timed;
+    return lecture() != nullptr && item_ == nullptr && is_timed && !has_left_prepared_run();
+}
+
+bool RunScreen::has_left_prepared_run() const {
+    return lecture() != nullptr && lesson() == nullptr && document_.session().undo_history().can_undo();
+}
+
+// The class sees the title of the lecturer's own run, and not a count of the changes that have set it up.
+const Caption& RunScreen::caption_in_lecture(const Caption& caption) {
+    const Session& session = document_.session();
+    if (lesson() != nullptr || item_ != nullptr || session.playing() || has_left_prepared_run()) return caption;
+    const bool is_leaving_start = session.step() != nullptr && is_title_shown_;
+    is_title_shown_ = is_leaving_start || (session.step() == nullptr && session.is_at(sim::kStartOfRun));
+    if (!is_title_shown_) return caption;
+    title_caption_ = {.text = name(), .tone = is_leaving_start ? Caption::Tone::Past : Caption::Tone::Plain};
+    return title_caption_;
 }
 
 bool RunScreen::show_previous_step(Actions& consequences) {
     const Session& session = document_.session();
     if (lesson() == nullptr) {
-        if (session.now() == 0) return false;
+        if (session.is_at(sim::kStartOfRun)) return false;
         append(consequences, previous_event({session, session.world(), view_state_, overlays_}));
         return true;
     }
@@ -92,7 +137,7 @@ bool RunScreen::show_previous_step(Actions& consequences) {
 
 void RunScreen::begin_at(const LectureStep& step) {
     if (lesson() == nullptr) {
-        paused_at_ = static_cast<sim::Time>(std::min(step_number(step), static_cast<std::uint64_t>(end_in_lecture())));
+        paused_at_ = std::min<sim::Position>(position_of_step(step), end_in_lecture());
         handle(SessionAction(GoTo{paused_at_}));
     } else if (step_number(step) == 0) {
         handle(LessonAction(GoToStep{0}));
@@ -104,13 +149,15 @@ void RunScreen::begin_at(const LectureStep& step) {
 void RunScreen::begin_at_end() {
     if (lesson() != nullptr) return document_.skip_to_step(lesson()->lesson().steps.size() - 1, /*asks=*/false);
     const Session& session = document_.session();
-    handle(SessionAction(GoTo{end_in_lecture()}));
-    if (session.settled()) handle(SessionAction(GoTo{session.history().stops().before(session.now() + 1).value_or(0)}));
+    if (ends_with_conclusion()) return handle(SessionAction(GoTo{end_in_lecture()}));
+    // The step back ends at the last stop up to the end, or at the start.
+    handle(SessionAction(GoTo{{end_in_lecture() + 1, 0}}));
+    if (session.settled() && session.now() > end_in_lecture()) handle(SessionAction(StepToStop{.forward = false}));
 }
 
-// A lesson counts its steps from 1. A run gives its time in microseconds.
+// A lesson counts its steps from 1.
 LectureStep RunScreen::current_step() const {
-    if (lesson() == nullptr) return {std::to_string(paused_at_)};
+    if (lesson() == nullptr) return step_of_position(paused_at_);
     LectureStep step{std::to_string(lesson()->step() + 1)};
     if (lesson()->phase() == LessonPlayer::Phase::Asking) step.emplace_back(kAskingWord);
     return step;

@@ -11,12 +11,9 @@
 #include "app/play/lesson/counterexample.h"
 #include "app/play/lesson/lesson_focus.h"
 #include "app/play/lesson/run_as_lesson.h"
-#include "app/play/lesson/spoken_lesson.h"
 #include "app/play/panel_data/branch_data.h"
 #include "app/play/session/play_overlays.h"
 #include "app/play/session/slow_motion.h"
-#include "app/play/text/message_card_text.h"
-#include "app/play/text/spoken_text.h"
 #include "app/play/ui/dialogs/save_lesson_dialog.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/cuts.h"
@@ -108,7 +105,7 @@ std::optional<FileProblem> RunScreen::leave() {
 
 bool RunScreen::is_finished() const {
     if (lesson() != nullptr) return lesson()->is_last_step() && lesson()->phase() == LessonPlayer::Phase::Finished;
-    return item_ != nullptr && document_.session().now() >= end_;
+    return item_ != nullptr && document_.session().position() >= end_;
 }
 
 std::string RunScreen::name() const {
@@ -144,7 +141,9 @@ std::optional<ShareLink> RunScreen::link_to_step() const {
 
 ShareLink RunScreen::link() const {
     if (const auto step = link_to_step(); step && !document_.policy().is_users_run) return *step;
-    ShareLink link{.at = document_.session().now(), .language = settings().language, .tab = view_state_.tab};
+    const sim::Position position = document_.session().position();
+    ShareLink link{
+        .at = position.at, .actions = position.actions, .language = settings().language, .tab = view_state_.tab};
     // An unchanged bundled scenario needs only its name.
     if (is_unchanged()) link.scenario = document_.origin().name;
     if (link.scenario.empty()) link.run = file::write_compactly(document_.session().scenario());
@@ -179,36 +178,6 @@ std::string_view RunScreen::scenario_hint() const {
     return catalog().contains(key) ? catalog().get(key) : std::string_view();
 }
 
-std::string RunScreen::spoken_text() const {
-    if (lesson() != nullptr && !document_.policy().has_captions)
-        return spoken_lesson(*lesson(), document_.session().world(), catalog(), lesson_languages());
-    if (data_.events == nullptr) return {}; // before the first frame
-    const Session& session = document_.session();
-    const bool rests_at_stop = !session.playing() && session.history().stops().has_event_at(session.now());
-    if (data_.caption != nullptr && rests_at_stop) { // a stop need not have a row
-        std::string text = data_.caption->text;
-        if (!data_.caption->note.empty()) append_sentence(text, data_.caption->note, catalog());
-        return text;
-    }
-    const auto past = std::span(data_.events->rows).first(data_.events->past_count);
-    for (auto row = past.rbegin(); row != past.rend(); ++row) {
-        if (row->is_heartbeats || row->sentences.empty()) continue;
-        return seconds_text(row->at) + ": " + row->sentences.back().title;
-    }
-    return {};
-}
-
-std::string RunScreen::spoken_focus() const {
-    const bool has_answer = view_state_.tab == Tab::Why && data_.why != nullptr && data_.why->answer;
-    if (has_answer && view_state_.question) return app::spoken_text(*data_.why->answer);
-    const auto& target = view_state_.keyboard_focus && view_state_.hovered ? view_state_.hovered : view_state_.selected;
-    if (const render::MessageCard* card = data_.message_card; data_.message != nullptr) {
-        const bool is_about_card = !target || *target == render::Target(render::MessageTarget{card->id});
-        if (is_about_card) return app::spoken_text(*card, catalog());
-    }
-    return target ? app::spoken_text(*target, document_.session().world(), catalog()) : std::string();
-}
-
 bool RunScreen::follows_stops() const {
     return document_.session().playing() && document_.policy().has_captions;
 }
@@ -241,7 +210,7 @@ void RunScreen::tick(const Style& style, double seconds) {
     send_held_requests();
     const bool is_at_rest =
         !session.playing() && session.step() == nullptr && session.settled() && !ImGui::IsAnyMouseDown();
-    if (is_at_rest && !session.undo_history().can_undo()) paused_at_ = session.now();
+    if (is_at_rest && !session.undo_history().can_undo()) paused_at_ = session.position();
     view_state_.seeking_for = session.progress() ? view_state_.seeking_for + seconds : 0;
 }
 
@@ -310,6 +279,7 @@ void RunScreen::update_panel_data(const render::Catalog& texts) {
     // Reset the timeline's hover state if it belongs to another run.
     if (memory_.timeline.run != session.run().identity(0)) memory_.timeline = {.run = session.run().identity(0)};
     const Caption* caption = document_.policy().has_captions ? &update_caption(texts) : nullptr;
+    if (caption != nullptr && lecture() != nullptr) caption = &caption_in_lecture(*caption);
     data_ =
         panel_data(data_cache_, session, view_state_,
                    {memory_.side.events.load_range(), memory_.timeline.hovered, caption}, texts, settings().language);
@@ -318,8 +288,8 @@ void RunScreen::update_panel_data(const render::Catalog& texts) {
     }
     if (view_state_.shows_variables) {
         const bool is_step_of_lesson = lesson() != nullptr && !document_.policy().controls_time;
-        const sim::Time start = is_step_of_lesson ? lesson()->compiled_step().start : session.start_of_last_step();
-        data_.variables_before_step = data_cache_.variables.at(session, std::min(start, session.now()));
+        const sim::Position start = is_step_of_lesson ? lesson()->compiled_step().start : session.start_of_last_step();
+        data_.variables_before_step = data_cache_.variables.at(session, std::min(start, session.position()));
     }
     update_message_card(texts);
 }
@@ -329,7 +299,7 @@ void RunScreen::update_message_card(const render::Catalog& texts) {
     const Session& session = document_.session();
     MessageData& message = data_cache_.message;
     const auto card_of = [&](sim::MessageId id) {
-        return message.update(session.run(), session.position().branch, session.world(), id, texts);
+        return message.update(session.past().run, session.past().end.branch, session.world(), id, texts);
     };
     if (view_state_.open_message() != 0) {
         data_.message_card = card_of(view_state_.open_message());
@@ -349,8 +319,8 @@ const Caption& RunScreen::update_caption(const render::Catalog& texts) {
     Playback playback = session.playing() ? Playback::Playing : Playback::Paused;
     if (session.step() != nullptr) playback = Playback::Stepping;
     const bool is_slowed = slows_for_stops(session.speed(), slow_motion(), document_.speed_factor());
-    return data_cache_.captions.update({.run = session.run(),
-                                        .branch = session.position().branch,
+    return data_cache_.captions.update({.run = session.past().run,
+                                        .branch = session.past().end.branch,
                                         .world = session.world(),
                                         .playback = playback,
                                         .interval = stop_interval(),
@@ -374,6 +344,7 @@ RunContent RunScreen::content(const WindowContext& window) const {
             .speed = clamp_speed(speed()), // between two close stops, the true number would not fit its button
             .usual_speed = kDefaultSpeed * document_.speed_factor(),
             .is_finished = is_finished() && lecture() == nullptr,
+            .has_left_prepared_run = has_left_prepared_run(),
             .policy = document_.policy(),
             .lesson = lesson(),
             .card_languages = lesson_languages(),
@@ -466,7 +437,7 @@ bool RunScreen::apply(const Action& action, Actions& consequences) {
         handle(*situation);
     } else if (const auto* pause = action.get_if<PauseAt>(); pause != nullptr && lesson() == nullptr) {
         document_.session().set_playing(false);
-        handle(SessionAction(GoTo{pause->at}));
+        handle(SessionAction(GoTo{pause->position}));
     } else if (action.is<FocusLost>()) {
         // The buttons of a lesson change with its steps.
         if (!document_.policy().controls_time) focus_lesson_card();
@@ -533,19 +504,26 @@ void RunScreen::handle(const SessionAction& action) {
         return;
     }
 
-    const history::BranchId branch = session.position().branch;
+    const history::BranchId branch = session.branch();
     const sim::Groups groups = sim::groups_of(session.world());
     const std::uint64_t version = session.version();
     const history::Identity run = session.run().identity(0);
-    if (auto notice = document_.apply(action)) show_notice(overlays_, std::move(*notice));
+    const bool may_change_run =
+        std::holds_alternative<ApplyInputs>(action) || std::holds_alternative<ShowVariation>(action);
+    if (may_change_run && lecture() != nullptr && !has_left_prepared_run())
+        has_prepared_steps_left_ = has_stop_before_end();
+    std::optional<Notice> notice = document_.apply(action);
+    // A lecture has a button of its own that leads back.
+    if (notice && has_left_prepared_run() && notice->about<OfferedBranch>() != nullptr) notice.reset();
+    if (notice) show_notice(overlays_, std::move(*notice));
     const bool edits_inputs = std::holds_alternative<ApplyInputs>(action) || std::holds_alternative<Undo>(action);
-    if (session.position().branch != branch && !edits_inputs) view_state_.held_requests.clear();
+    if (session.branch() != branch && !edits_inputs) view_state_.held_requests.clear();
     discard_requests_of_healed_sides(view_state_, overlays_, groups, session.world());
     if (std::holds_alternative<AddServer>(action)) play_state(workspace()).autosave.follow(run, session.run());
     sync_view();
     // In presentation mode the branch tree may be hidden, so announce the current branch.
     if (std::holds_alternative<ShowBranch>(action) && settings().presenting && document_.policy().has_branches) {
-        const std::string name = branch_name(session.run(), session.position().branch, catalog());
+        const std::string name = branch_name(session.run(), session.branch(), catalog());
         show_notice(overlays_, {.key = "futures.shown", .values = {{"name", name}}});
     }
     if (!document_.policy().is_users_run || session.version() == version) return;

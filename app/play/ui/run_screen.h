@@ -19,7 +19,7 @@ class RunScreen final : public Screen, public ShowsRun, public Animated, public 
     std::string place() const override;
     std::string title() const override { return (document_.has_unsaved_changes() ? "• " : "") + name(); }
     sim::NodeNames node_names() const override { return document_.session().world().config.names; }
-    std::string spoken_text() const override;
+    std::string spoken_text() const override; // this and spoken_focus() are in run_spoken.cpp
     ShareLink link() const override;
     std::string address() const override;
     const CourseItem* item() const override { return item_; }
@@ -85,6 +85,9 @@ class RunScreen final : public Screen, public ShowsRun, public Animated, public 
     LessonOptions lesson_options() const; // requires a lesson
     sim::Time end_in_lecture() const;
     bool has_stop_before_end() const;
+    bool ends_with_conclusion() const;
+    bool has_left_prepared_run() const;
+    const Caption& caption_in_lecture(const Caption& caption);
     bool frozen() const;
     void clear_view_before(const SessionAction& action);
     void sync_view();
@@ -106,8 +109,11 @@ class RunScreen final : public Screen, public ShowsRun, public Animated, public 
     Overlays& overlays_;
     Document document_;
     const CourseItem* item_;
-    sim::Time end_;           // of the scenario as it was opened
-    sim::Time paused_at_ = 0; // where the run last came to rest before the user changed it
+    sim::Time end_;                              // of the scenario as it was opened
+    sim::Position paused_at_ = sim::kStartOfRun; // where the run last came to rest before the user changed it
+    bool has_prepared_steps_left_ = false; // in a lecture: more stops followed where the user first changed the run
+    bool is_title_shown_ = false;          // in a lecture: the caption is title_caption_
+    Caption title_caption_;
     struct {
         std::string file; // may be empty
         std::size_t step = 0;

@@ -1,5 +1,6 @@
 // system.h for Linux, macOS and the browser.
 #include <fcntl.h>
+#include <sys/file.h>
 #include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -147,6 +148,20 @@ bool create_private_folder(const std::filesystem::path& folder) {
 
 File File::open_for_reading(const std::string& path) {
     return path == "-" ? duplicate(STDIN_FILENO) : File(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NOCTTY));
+}
+
+File File::open_with_lock([[maybe_unused]] const std::string& path) {
+#ifdef __EMSCRIPTEN__
+    return {};
+#else
+    File file(::open(path.c_str(), O_RDONLY | O_CREAT | O_CLOEXEC | O_NOCTTY | O_NONBLOCK, S_IRUSR | S_IWUSR));
+    return file.is_open() && ::flock(descriptor_of(file), LOCK_SH | LOCK_NB) == 0 ? std::move(file) : File();
+#endif
+}
+
+bool is_locked(const std::string& path) {
+    const File file(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NOCTTY | O_NONBLOCK));
+    return file.is_open() && ::flock(descriptor_of(file), LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK;
 }
 
 File File::standard_output() {

@@ -111,6 +111,9 @@ class File {
     // These return a closed file on failure. "-" is standard input.
     static File open_for_reading(const std::string& path);
     static File standard_output();
+    // Creates the file if necessary, and holds a lock on it until it is closed or the program ends, even by a crash.
+    // Any number of programs may hold one. A browser has no such locks.
+    static File open_with_lock(const std::string& path);
 
     bool is_open() const { return handle_ != kClosed; }
     Handle handle() const { return handle_; }
@@ -129,5 +132,8 @@ class File {
   private:
     Handle handle_ = kClosed;
 };
+
+// Returns whether any program holds the file open with File::open_with_lock().
+bool is_locked(const std::string& path);
 
 } // namespace app::os

@@ -265,11 +265,30 @@ bool create_private_folder(const std::filesystem::path& folder) {
     return check(CreateDirectoryW(folder.c_str(), nullptr)); // it inherits the protection of the user's profile
 }
 
+namespace {
+
+bool lock_first_byte(const File& file, DWORD flags) {
+    OVERLAPPED from_start{};
+    return check(LockFileEx(handle_of(file), flags | LOCKFILE_FAIL_IMMEDIATELY, 0, 1, 0, &from_start) != 0);
+}
+
+} // namespace
+
 File File::open_for_reading(const std::string& path) {
     if (path == "-") return duplicate(STD_INPUT_HANDLE);
     File file = open_file(path, GENERIC_READ, OPEN_EXISTING);
     if (!file.is_open() && errno == EINVAL) errno = ENOENT; // an invalid name, such as a pattern that matched nothing
     return file;
+}
+
+File File::open_with_lock(const std::string& path) {
+    File file = open_file(path, GENERIC_READ, OPEN_ALWAYS);
+    return file.is_open() && lock_first_byte(file, 0) ? std::move(file) : File();
+}
+
+bool is_locked(const std::string& path) {
+    const File file = open_file(path, GENERIC_READ, OPEN_EXISTING);
+    return file.is_open() && !lock_first_byte(file, LOCKFILE_EXCLUSIVE_LOCK) && errno == ETXTBSY;
 }
 
 File File::standard_output() {

@@ -35,7 +35,7 @@ PlanItem item_to_add(RunScreen& run, const Workspace& workspace) {
         return item_to_add(*run.item(), workspace);
     const Session& session = document.session();
     const bool is_from_file = !document.saved_file().empty() || !sim::Capabilities(session.world()).can_simulate();
-    const bool is_rewound = session.now() == 0 || session.has_input_after(session.now());
+    const bool is_rewound = session.now() == 0 || session.has_later_inputs();
     const file::Scenario whole = session.scenario();
     const file::Scenario branch{.config = whole.config,
                                 .inputs = current_inputs(whole),

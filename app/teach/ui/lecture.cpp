@@ -22,12 +22,12 @@ struct RunningLecture {
 
 ScreenOrProblem screen_of_item(const Workspace& workspace, const PlanItem& item) {
     if (item.is_own()) {
-        OpenedFile opened = open_text(item.file);
+        OpenedFile opened = open_own_item(item);
         if (auto* scenario = std::get_if<file::Scenario>(&opened)) scenario->name = title_of(item, workspace);
         return run_screen_for_lecture(workspace, std::move(opened), nullptr);
     }
     const CourseItem* known = workspace.course.find(item.key);
-    if (known == nullptr) return file::Problem{"item", "is unknown, expected an item of this version's course"};
+    if (known == nullptr) return unknown_item_problem();
     return workspace.course.kind_of(*known).lecture_screen(*known);
 }
 

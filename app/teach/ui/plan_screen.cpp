@@ -94,11 +94,22 @@ void PlanScreen::draw_page(const PageContext& context) {
     }
 }
 
-void PlanScreen::draw_timetable(const PageContext& context) const {
+void PlanScreen::draw_problems(const Style& style) {
+    if (checked_plan_ != plan() || checked_language_ != workspace().settings.language) {
+        checked_plan_ = plan();
+        checked_language_ = workspace().settings.language;
+        problems_ = problems_of(plan(), workspace());
+    }
+    for (const std::string& problem : problems_)
+        text_wrapped(problem, style.theme.trouble_text);
+}
+
+void PlanScreen::draw_timetable(const PageContext& context) {
     const Style& style = context.style;
     const std::vector<PlanItem>& items = plan().items;
     title_text(style, heading());
     text_wrapped(style.text("lecture.about"), style.theme.muted_text);
+    draw_problems(style);
     ImGui::Spacing();
     action_button(context,
                   {.key = "lecture.start", .is_enabled = !items.empty(), .is_primary = true, .begins_row = true},

@@ -37,13 +37,18 @@ class PlanScreen final : public PageScreen, public HasOwnCommands {
     void draw_page(const PageContext& context) override;
     bool handle(const Action& action, Actions& consequences) override;
     std::string heading() const;
-    void draw_timetable(const PageContext& context) const;
+    void draw_problems(const Style& style);
+    void draw_timetable(const PageContext& context);
     void draw_form(const PageContext& context);
     void draw_item_fields(const PageContext& context, std::size_t index) const;
     void draw_item_buttons(const PageContext& context, std::size_t index) const;
 
     std::shared_ptr<PlanEditor> editor_;
     bool is_editing_;
+    // Finding the problems opens each item, so they are kept for as long as the plan and the language stay the same.
+    LecturePlan checked_plan_;
+    std::string checked_language_;
+    std::vector<std::string> problems_;
 };
 
 } // namespace app

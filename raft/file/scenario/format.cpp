@@ -59,6 +59,10 @@ int format_of_inputs(const std::vector<sim::TimedInput>& inputs) {
                     newest_format(inputs, [](const sim::TimedInput& timed) { return required_format(timed.input); }));
 }
 
+int format_of_bookmark(const sim::Bookmark& bookmark) {
+    return if_used(bookmark.actions != sim::kAllActions, 9);
+}
+
 int format_of_branch(const ScenarioBranch& branch) {
     return format_of_inputs(branch.inputs);
 }
@@ -103,10 +107,11 @@ constexpr auto kScenarioKeys = std::to_array<ScenarioKey>({
     {"inputs", [](const Scenario& s) { return format_of_inputs(s.inputs); }},
     {"until", first_format},
     {"now", [](const Scenario& s) { return if_used(s.now.has_value(), 3); }},
+    {"now_actions", [](const Scenario& s) { return if_used(s.now_actions != sim::kAllActions, 9); }},
     {"branches", [](const Scenario& s) { return newest_format(s.branches, format_of_branch); }},
     {"shown", first_format},
     {"checkpoints", first_format},
-    {"bookmarks", first_format},
+    {"bookmarks", [](const Scenario& s) { return newest_format(s.bookmarks, format_of_bookmark); }},
 });
 
 constexpr auto kScenarioKeyNames = [] {

@@ -182,23 +182,30 @@ std::string write_checkpoint(const Checkpoint& checkpoint) {
 
 // --- Bookmarks ---
 
+std::uint32_t read_action_count(const Field& count) {
+    return count.present() ? static_cast<std::uint32_t>(count.integer(0, sim::kAllActions - 1)) : sim::kAllActions;
+}
+
 std::vector<sim::Bookmark> read_bookmarks(const Field& list) {
     std::vector<sim::Bookmark> bookmarks;
     if (!list.present()) return bookmarks;
     const std::size_t count = list.list("a list of bookmarks").size();
     for (std::size_t i = 0; i < count && !list.problem().found(); ++i) {
         const Fields fields(list.element(i));
-        fields.allow_only({"at", "name"});
+        fields.allow_only({"at", "actions", "name"});
         const sim::Time earliest = bookmarks.empty() ? 0 : bookmarks.back().at + 1; // at most one bookmark at each time
         const sim::Time at = fields["at"].time(earliest, sim::kLatest);
-        bookmarks.push_back({at, fields["name"].present() ? fields["name"].text("a text") : std::string()});
+        bookmarks.push_back({at, fields["name"].present() ? fields["name"].text("a text") : std::string(),
+                             read_action_count(fields["actions"])});
     }
     return bookmarks;
 }
 
 std::string write_bookmark(const sim::Bookmark& bookmark) {
     const std::string name = bookmark.name.empty() ? "" : ", \"name\": " + in_quotes(bookmark.name);
-    return "{ \"at\": " + write_milliseconds(bookmark.at) + name + " }";
+    const std::string actions =
+        bookmark.actions == sim::kAllActions ? "" : ", \"actions\": " + std::to_string(bookmark.actions);
+    return "{ \"at\": " + write_milliseconds(bookmark.at) + actions + name + " }";
 }
 
 RAFTARIUM_ABI_END

@@ -19,6 +19,8 @@ std::string write_branch(const ScenarioBranch& branch, int nodes, int format);
 std::vector<Checkpoint> read_checkpoints(const Field& list);
 std::string write_checkpoint(const Checkpoint& checkpoint);
 
+// Reads sim::Position::actions. A missing field means all actions.
+std::uint32_t read_action_count(const Field& count);
 std::vector<sim::Bookmark> read_bookmarks(const Field& list);
 std::string write_bookmark(const sim::Bookmark& bookmark);
 

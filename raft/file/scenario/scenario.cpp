@@ -87,6 +87,7 @@ std::variant<Scenario, Problem> read_scenario(const JsonValue& value, const std:
                                   current_timing, format);
     if (fields["until"].present()) scenario.until = fields["until"].time(0, sim::kLatest);
     if (fields["now"].present()) scenario.now = fields["now"].time(0, sim::kLatest);
+    scenario.now_actions = read_action_count(fields["now_actions"]);
     scenario.branches = read_branches(fields["branches"].with_names(scenario.config.names), scenario, format);
     if (fields["shown"].present()) {
         scenario.current_branch =
@@ -142,6 +143,7 @@ std::string write_scenario(const Scenario& scenario, int format) {
     if (!scenario.bookmarks.empty()) add_list("bookmarks", scenario.bookmarks, write_bookmark);
     if (scenario.until) add_key("until", write_milliseconds(*scenario.until));
     if (scenario.now) add_key("now", write_milliseconds(*scenario.now));
+    if (scenario.now_actions != sim::kAllActions) add_key("now_actions", std::to_string(scenario.now_actions));
     return text + "\n}\n";
 }
 

@@ -77,40 +77,55 @@ std::uint64_t event_that_loses(const WriteHistory& write, const history::History
     return event;
 }
 
-// Returns whether the event may have changed who stores the entry, or whose copies count.
-bool may_change_copies(const history::RecordedEvent& event, const WriteHistory::Append& append,
-                       const sim::World& world) {
-    const auto& [page, record] = event;
-    if (record.is(NodeEventKind::AppendsEntries)) {
-        return record.first <= append.index && append.index <= record.last &&
-               stores_append(world.servers[record.node], append);
-    }
-    if (record.is(NodeEventKind::AppendsRequest))
-        return page.node_event_of(record).entry.command.op == raft::Op::Members;
-    if (record.is(NodeEventKind::RemovesConflict)) return record.last <= append.index;
-    if (record.is_input<sim::Kill>()) return page.unsaved_state_of(record).any();
-    if (record.is_input<sim::Restart>())
-        return std::get<sim::Restart>(page.input_of(record)).fault != sim::StorageFault::None;
-    return record.is(NodeEventKind::InstallsSnapshot);
+bool may_add_copy(const history::Record& record, const WriteHistory::Append& append) {
+    return record.is(NodeEventKind::InstallsSnapshot) ||
+           (record.is(NodeEventKind::AppendsEntries) && record.first <= append.index && append.index <= record.last);
 }
 
-// Returns an event since which the entry has had the same copies. It is the last change, unless that is so long ago
-// that the search gives up.
-std::uint64_t last_change_of_copies(const WriteHistory::Append& append, const history::History& history,
-                                    const sim::World& world) {
+bool may_remove_copy(const history::RecordedEvent& event, const WriteHistory::Append& append) {
+    const auto& [page, record] = event;
+    if (record.is(NodeEventKind::RemovesConflict)) return record.last <= append.index;
+    if (record.is_input<sim::Kill>()) return page.unsaved_state_of(record).any();
+    return record.is_input<sim::Restart>() &&
+           std::get<sim::Restart>(page.input_of(record)).fault != sim::StorageFault::None;
+}
+
+bool appends_configuration(const history::RecordedEvent& event) {
+    return event.record.is(NodeEventKind::AppendsRequest) &&
+           event.page.node_event_of(event.record).entry.command.op == raft::Op::Members;
+}
+
+// Returns the last event that may have changed who stores the entry or, with `counts_members`, whose copies count. If
+// that is so long ago that the search gives up, it returns a later event.
+std::uint64_t last_change_of_copies(const WriteHistory::Append& append, bool counts_members,
+                                    const history::History& history, const sim::World& world) {
     constexpr std::size_t kMaxSearchedMoments = 1000;
     const history::Highlights& highlights = history.highlights();
     const std::size_t end = highlights.first_after(world.now);
-    for (std::size_t i = end; i-- > 0;) {
-        const history::Highlight& moment = highlights.all()[i];
-        std::uint64_t found = 0;
-        for (const history::RecordedEvent& event : history.events(moment.at, moment.at)) {
-            if (event.number() == append.event || may_change_copies(event, append, world)) found = event.number();
-        }
-        if (found != 0) return found;
-        if (end - i == kMaxSearchedMoments) return moment.number;
+    std::size_t first = highlights.first_after(history.event(append.event).record.at - 1);
+    std::uint64_t last_change = append.event;
+    raft::NodeSet possible_holders{append.leader};
+    if (end - first > kMaxSearchedMoments) {
+        first = end - kMaxSearchedMoments;
+        last_change = highlights.all()[first].number;
+        possible_holders = raft::NodeSet::first(world.node_count());
     }
-    return append.event;
+    for (std::size_t i = first; i < end; ++i) {
+        for (const history::RecordedEvent& event : history.events(highlights.all()[i].at, highlights.all()[i].at)) {
+            const history::Record& record = event.record;
+            if (event.number() <= last_change || record.node >= world.node_count()) continue;
+            bool is_change = counts_members && record.node == append.leader && appends_configuration(event);
+            if (may_add_copy(record, append)) {
+                possible_holders.insert(record.node);
+                is_change =
+                    record.is(NodeEventKind::InstallsSnapshot) || stores_append(world.servers[record.node], append);
+            } else if (possible_holders.contains(record.node) && may_remove_copy(event, append)) {
+                is_change = true;
+            }
+            if (is_change) last_change = event.number();
+        }
+    }
+    return last_change;
 }
 
 // Returns nullptr if none of the write's entries is committed.
@@ -147,30 +162,12 @@ WriteOutcome outcome_of_write(const WriteHistory& write, const history::History&
     for (const sim::Server& server : world.servers) {
         if (stores_append(server, append)) holders.insert(server.node.id);
     }
-    const std::uint64_t since = std::max(deposed, last_change_of_copies(append, history, world));
     const raft::NodeSet members = all_members(world.servers[append.leader].node.configuration);
     const int copies = holders.intersection_with(members).size();
-    if (deposed == 0 && copies < raft::majority_of(members.size()))
-        return {OutcomeKind::LacksCopies, append, copies, members.size(), since};
+    const bool lacks_copies = deposed == 0 && copies < raft::majority_of(members.size());
+    const std::uint64_t since = last_change_of_copies(append, /*counts_members=*/lacks_copies, history, world);
+    if (lacks_copies) return {OutcomeKind::LacksCopies, append, copies, members.size(), since};
     return {OutcomeKind::Open, append, holders.size(), world.node_count(), since};
-}
-
-OpenElection open_election(raft::Term term, sim::Time from, const history::History& history, const sim::World& world) {
-    OpenElection election;
-    for (raft::NodeId node = 0; node < world.node_count(); ++node) {
-        const auto& lane = history.outline().lane(node);
-        auto span = std::ranges::upper_bound(lane, from, {}, &history::RoleSpan::from) - 1;
-        bool was_candidate = false;
-        for (; span != lane.end() && span->from <= world.now; ++span) {
-            const bool is_candidate = span->up && span->role == raft::Role::Candidate && span->term == term;
-            if (is_candidate != was_candidate)
-                election.since_event = std::max(election.since_event, role_event_at(history, node, span->from));
-            was_candidate = is_candidate;
-            if (span->term > term) break;
-        }
-        if (was_candidate) election.candidates.insert(node);
-    }
-    return election;
 }
 
 RAFTARIUM_ABI_END

@@ -1,5 +1,4 @@
-// What has become of a write or an election, and since which event that has been so. In both functions, `world` is the
-// world at some time of the simulated run's history, and later events have no influence.
+// What has become of a write, and since which event that has been so.
 #pragma once
 
 #include <cstdint>
@@ -40,19 +39,11 @@ struct WriteOutcome {
     // LacksCopies and Open: `copies` of `nodes` store the entry. LacksCopies counts only the leader's members.
     int copies = 0;
     int nodes = 0;
-    std::uint64_t since_event = 0; // all of the above has been true since this event
+    std::uint64_t since_event = 0; // it has committed or lost the entry, or has last changed its copies
 };
 
+// `world` is the world at some time of the simulated run's history. Later events have no influence.
 WriteOutcome outcome_of_write(const WriteHistory& write, const history::History& history, const sim::World& world);
-
-// An election that nobody has won so far.
-struct OpenElection {
-    raft::NodeSet candidates;      // those that are left
-    std::uint64_t since_event = 0; // the event that last changed them; 0: the term has had no candidate
-};
-
-// Only the candidacies that last until the time `from`, or begin later, are considered.
-OpenElection open_election(raft::Term term, sim::Time from, const history::History& history, const sim::World& world);
 
 RAFTARIUM_ABI_END
 } // namespace why

@@ -56,14 +56,14 @@ TEST(WhyReport, plays_the_whole_trial_in_a_busy_cluster) {
     const raft::NodeId follower = std::ranges::find_if(session.world().servers, is_follower)->node.id;
     const why::Claim claim = why::VotesFor{old_leader, follower};
     const app::WhyReport report = app::why_report(session, claim, {}, language);
-    const why::Answer full = why::answer_to(session.run(), session.position(), claim);
-    const auto present = why::present_reasons(session.run(), session.position(), session.world(), claim, full);
+    const why::Answer full = why::answer_to(session.run(), session.past().end, claim);
+    const auto present = why::present_reasons(session.run(), session.past().end, session.world(), claim, full);
     ASSERT_NE(report.data.answer.value().outcome, "");
     EXPECT_EQ(app::spoken_text(report.data.answer.value()),
               app::spoken_text(app::answer_text(claim, present, full, session.world(), false, language.catalog)));
     // Checks the premise: with a small budget of events, the trial stops before its full duration.
     constexpr std::uint64_t kSmallEventBudget = 20'000;
-    EXPECT_LT(why::answer_to(session.run(), session.position(), claim, kSmallEventBudget).statements.at(0).time,
+    EXPECT_LT(why::answer_to(session.run(), session.past().end, claim, kSmallEventBudget).statements.at(0).time,
               why::kTrialDuration)
         << "it is not busy enough";
 }

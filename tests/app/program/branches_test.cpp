@@ -117,7 +117,7 @@ TEST(UserBranch, cannot_switch_to_the_branch_of_the_lesson) {
     ui.run_frames(2);
     take_over_and_kill(ui);
     ui.program().apply(app::ShowBranch{0});
-    EXPECT_NE(ui.session().position().branch, 0U) << "only the lesson shows branch 0";
+    EXPECT_NE(ui.session().branch(), 0U) << "only the lesson shows branch 0";
     for (const auto& other : app::other_branches(ui.session(), true, english()))
         EXPECT_NE(other.branch, 0U);
 }

@@ -43,13 +43,13 @@ TEST(Phone, shows_dialog_buttons_without_scrolling) {
         for (const char* language : tests::in_turn(kLanguages, turn++)) {
             for (const app::Dialog dialog : std::initializer_list<app::Dialog>{
                      app::PlayDialog::NewCluster, app::PlayDialog::Timing, app::PlayDialog::RunUntil,
-                     app::PlayDialog::Film, app::Dialog::Open, app::Dialog::Save}) {
+                     app::PlayDialog::Film, app::PlayDialog::Slides, app::Dialog::Open, app::Dialog::Save}) {
                 Interface ui = phone_interface(size, {}, language);
                 ui.pause_at(500'000);
                 ui.apply(app::ShowDialog{dialog});
                 ui.run_frames(3);
                 const ImGuiWindow* window = app_tests::window_of("###file_window");
-                for (const char* name : {"###cluster_window", "###until_window", "###film_window"})
+                for (const char* name : {"###cluster_window", "###until_window", "###film_window", "###slides_window"})
                     window = window != nullptr ? window : app_tests::window_of(name);
                 ASSERT_NE(window, nullptr);
                 for (const char* button : {"accept", "cancel"})

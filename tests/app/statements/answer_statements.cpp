@@ -180,7 +180,7 @@ bool stays_false(const Phrase&, const Context& context) {
 void check_answer(Moment& moment, const why::Claim& claim, bool with_findings) {
     const sim::World& world = moment.world();
     const history::Run& run = moment.session().run();
-    const history::BranchTime position = moment.session().position();
+    const history::BranchTime position = moment.session().past().end;
     const sim::InputSequence inputs = run.inputs(position.branch);
     Asked asked{.claim = claim, .inputs = inputs.until(world.now).to_vector()};
     const auto check = [&](const std::string& text) { moment.check(text, {.detail = asked}); };
@@ -259,7 +259,7 @@ void check_answers(Moment& moment) {
     }
     for (const sim::Server& server : moment.world().servers) {
         if (server.node.role != Role::Candidate) continue;
-        const auto missing = why::missing_votes(moment.session().run(), moment.session().position(), server.node.id);
+        const auto missing = why::missing_votes(moment.session().run(), moment.session().past().end, server.node.id);
         for (const app::ReasonText& reason : app::reason_texts(missing, moment.world(), Moment::catalog()))
             moment.check(reason.text, {.detail = Asked{.claim = why::Leads{server.node.id}}});
     }

@@ -5,27 +5,24 @@
 #include "app/framework/text/short_text.h"
 #include "app/play/text/status_caption.h"
 #include "app/play/text/stop_caption.h"
+#include "raft/core/membership.h"
 #include "raft/sim/cuts.h"
-#include "tests/app/statements/step_claim.h"
+#include "tests/app/statements/caption_line.h"
 
 namespace app_tests::statements::captions {
 namespace {
 
-using raft::NodeEventKind;
-using raft::Role;
-
-// Predicates get this as Subject::detail.
-struct Captioned {
-    sim::Time from = 0;               // the first event of the phase; it ends at the time of the subject's world
-    const Phrase* headline = nullptr; // for the second line, whose "it" and "they" refer to it
-};
-
 void check_caption(Moment& moment, const app::Caption& caption, const sim::World& world, sim::Time from) {
     const std::vector<Phrase> phrases = phrases_in(caption.text);
     if (phrases.size() != 1) throw std::logic_error("not one sentence: " + in_english(caption.text));
-    const Phrase& headline = phrases[0].key == "story.sentence" ? phrases[0].phrase("what") : phrases[0];
+    const Phrase& sentence = phrases[0].key == "story.sentence" ? phrases[0].phrase("what") : phrases[0];
     // The other sentences are those of the event list, which have their own sources.
-    if (headline.key.starts_with("caption.")) moment.check(caption.text, {.world = &world, .detail = Captioned{from}});
+    if (sentence.key.starts_with("caption.")) moment.check(caption.text, {.world = &world, .detail = Captioned{from}});
+    // The second line is about the second of two outcomes, and about the commit that changes the members.
+    const Phrase* part = &sentence;
+    if (sentence.key == "caption.two_outcomes") part = &sentence.phrase("second");
+    if (sentence.key == "caption.commits_change") part = &sentence.phrase("first");
+    const Phrase& headline = part->key == "story.sentence" ? part->phrase("what") : *part;
     const std::vector<Phrase> note = phrases_in(caption.note);
     if (!note.empty() && note[0].key.starts_with("caption."))
         moment.check(caption.note, {.world = &world, .detail = Captioned{from, &headline}});
@@ -36,115 +33,23 @@ void check_captions(Moment& moment) {
     constexpr std::size_t kMaxStops = 40;
     const history::History& history = moment.session().history();
     std::vector<sim::Time> stops;
-    for (auto at = history.stops().before(moment.now() + 1); at && stops.size() < kMaxStops;
-         at = history.stops().before(*at))
-        stops.push_back(*at);
+    for (auto at = history.stops().before({moment.now() + 1, 0}); at && stops.size() < kMaxStops;
+         at = history.stops().before({at->at, 0}))
+        if (history.stops().has_event_at(at->at)) stops.push_back(at->at);
     std::ranges::reverse(stops);
     sim::Cursor cursor(moment.run().config);
     for (const sim::Time at : stops) {
         cursor.play(sim::InputSequence(moment.run().inputs), at);
-        const std::vector<std::uint64_t> events = history.stops().contents_at(at).events;
+        std::vector<history::Stops::Contents> parts = history.stops().topics_at(at);
+        parts.push_back(history.stops().contents_at(at));
+        sim::Time from = at;
+        for (const history::Stops::Contents& part : parts) {
+            if (!part.events.empty()) from = std::min(from, moment.past().event(part.events.front()).at);
+        }
         check_caption(moment, app::caption_of_stop(moment.session().run(), {0, at}, Moment::catalog()), cursor.world(),
-                      events.empty() ? at : moment.past().event(events.front()).at);
+                      from);
         check_caption(moment, app::caption_of_cluster(history, cursor.world(), Moment::catalog()), cursor.world(), at);
     }
-}
-
-bool works(const sim::Link& link) {
-    return !link.cut && link.loss_percent < 100;
-}
-
-// Includes the servers that are still joining.
-raft::NodeSet followers_of(const raft::Node& leader) {
-    const raft::Configuration& members = leader.configuration;
-    return members.members.union_with(members.old_members).union_with(leader.target_members).without({leader.id});
-}
-
-// One line of a caption, with the means to check it.
-struct Line {
-    const Phrase& said;
-    const Context& context;
-    const sim::World& world = context.world;
-
-    // Returns the phrase that has the fact: this one, or else the headline.
-    const Phrase& with(std::string_view fact) const {
-        const Phrase* headline = context.detail<Captioned>().headline;
-        return said.has(fact) || headline == nullptr ? said : *headline;
-    }
-    std::uint64_t number(std::string_view fact) const { return with(fact).number(fact); }
-    const raft::Node& node(std::string_view fact = "node") const {
-        return world.servers.at(with(fact).node(fact)).node;
-    }
-    raft::Index last_entry() const { return with("entries").phrase("entries").number("index"); }
-    raft::Index first_entry() const {
-        const Phrase& entries = with("entries").phrase("entries");
-        return entries.number(entries.has("first") ? "first" : "index");
-    }
-    std::span<const Event> events() const {
-        return context.moment.past().between(context.detail<Captioned>().from, world.now);
-    }
-
-    // Returns {nodes}, or else the followers of the leader that the fact names.
-    raft::NodeSet nodes(std::string_view leader = "peer") const {
-        return with("nodes").has("nodes") ? with("nodes").nodes("nodes") : followers_of(node(leader));
-    }
-    bool each(raft::NodeSet set, const std::function<bool(const raft::Node&)>& holds) const {
-        if (said.has("count") && said.has("nodes") && std::cmp_not_equal(said.number("count"), set.size()))
-            return false;
-        return !set.empty() && std::ranges::all_of(world.servers, [&](const sim::Server& server) {
-            return !set.contains(server.node.id) || holds(server.node);
-        });
-    }
-
-    // Returns whether the node has such an event in the phase, in {term} and for a message of {peer}, if they are
-    // named.
-    using StepCheck = std::function<bool(const Step&)>;
-    bool acts(raft::NodeId id, NodeEventKind kind, const StepCheck& matches) const {
-        return std::ranges::any_of(events(), [&](const Event& event) {
-            if (event.node != id || !event.is(kind)) return false;
-            const Step& step = *event.as<Acted>()->step;
-            if (said.has("term") && said.number("term") != step.after().current_term) return false;
-            if (said.has("peer") && (!step.message || step.message->from != said.node("peer"))) return false;
-            return !matches || matches(step);
-        });
-    }
-    bool acts(NodeEventKind kind, const StepCheck& matches = {}) const { return acts(node().id, kind, matches); }
-    bool each_acts(NodeEventKind kind, const StepCheck& matches = {}) const {
-        return each(nodes(), [&](const raft::Node& one) { return acts(one.id, kind, matches); });
-    }
-
-    bool leads(std::string_view name = "node", std::string_view term = "term") const {
-        return node(name).role == Role::Leader && (!said.has(term) || number(term) == node(name).current_term);
-    }
-    raft::Quorum reach_of(const raft::Node& one) const {
-        raft::NodeSet reached;
-        for (const sim::Server& server : world.servers) {
-            const raft::NodeId other = server.node.id;
-            const bool is_linked = works(world.network.link(one.id, other)) && works(world.network.link(other, one.id));
-            if (server.up && !server.paused && (other == one.id || is_linked)) reached.insert(other);
-        }
-        return one.configuration.quorum(reached);
-    }
-    bool states(const raft::Quorum& quorum) const {
-        const auto fits = [&](std::string_view fact, auto value) {
-            return !said.has(fact) || std::cmp_equal(number(fact), value);
-        };
-        return fits("agreeing", quorum.agreeing) && fits("needed", quorum.needed) && fits("members", quorum.members);
-    }
-    // Plays on without inputs for a few round trips, and returns whether the condition stays false.
-    bool never(const std::function<bool(const sim::World&)>& condition) const {
-        sim::World future = world;
-        const sim::Time end = world.now + 4 * world.config.timing.latency.max + world.config.timing.heartbeat;
-        while (!condition(future) && sim::next_due(future) <= end)
-            sim::advance(future, sim::next_due(future));
-        return !condition(future);
-    }
-};
-
-void add(Registry& registry, Keys keys, bool (*is_true)(const Line&)) {
-    registry.statements(keys, [is_true](const Phrase& said, const Context& context) {
-        return is_true({said, context});
-    });
 }
 
 template <class Body>
@@ -154,6 +59,8 @@ std::ptrdiff_t count_sent(const Step& step) {
 }
 
 bool candidates_log_suffices(const Step& step) {
+    if (const auto* request = std::get_if<raft::RequestPreVote>(&step.message.value().body))
+        return raft::LogPosition{request->last_log_term, request->last_log_index} >= step.before.log.last_position();
     const auto& request = std::get<raft::RequestVote>(step.message.value().body);
     return raft::LogPosition{request.last_log_term, request.last_log_index} >= step.before.log.last_position();
 }
@@ -208,9 +115,20 @@ void add_elections(Registry& registry) {
             return !had_voted && candidates_log_suffices(step);
         });
     });
-    add(registry, {"caption.refuses"}, [](const Line& line) { return line.each_acts(RefusesVote); });
-    add(registry, {"caption.refuses.log"},
-        [](const Line& line) { return line.each_acts(RefusesVote, std::not_fn(candidates_log_suffices)); });
+    add(registry, {"caption.refuses", "caption.refuses_briefly"},
+        [](const Line& line) { return line.each_acts(RefusesVote); });
+    add(registry, {"caption.would_not"}, [](const Line& line) { return line.each_acts(RefusesPreVote); });
+    add(registry, {"caption.refuses.log"}, [](const Line& line) {
+        return line.each_acts(RefusesVote, std::not_fn(candidates_log_suffices)) ||
+               line.each_acts(RefusesPreVote, std::not_fn(candidates_log_suffices));
+    });
+    add(registry, {"caption.refuses.has_leader"}, [](const Line& line) {
+        return line.each_acts(RefusesPreVote, [](const Step& step) {
+            // With leases, a node that has just started must assume that it has promised one.
+            return step.before.role == Role::Leader || step.before.leader != raft::kNobody ||
+                   step.before.options.extensions.contains(raft::Rule::ReadByLease);
+        });
+    });
     add(registry, {"caption.refuses.voted"}, [](const Line& line) {
         return line.each_acts(RefusesVote, [](const Step& step) {
             return step.before.current_term == step.message->term && step.before.voted_for != raft::kNobody;
@@ -218,7 +136,8 @@ void add_elections(Registry& registry) {
     });
     add(registry, {"caption.outdated_term"}, [](const Line& line) {
         const auto is_outdated = [](const Step& step) { return step.message->term < step.before.current_term; };
-        return line.each_acts(RefusesVote, is_outdated) || line.each_acts(RejectsEntries, is_outdated);
+        return line.each_acts(RefusesVote, is_outdated) || line.each_acts(RefusesPreVote, is_outdated) ||
+               line.each_acts(RejectsEntries, is_outdated);
     });
     add(registry, {"caption.tally"}, [](const Line& line) {
         return line.node().role == Role::Candidate &&
@@ -387,6 +306,22 @@ void add_writes(Registry& registry) {
                 return step.before.commit_index < line.first_entry() && step.after().commit_index >= line.last_entry();
             });
         });
+    add(registry,
+        {"caption.members.joined", "caption.members.left", "caption.members.joining", "caption.members.leaving"},
+        [](const Line& line) {
+            const bool is_added = line.said.key.find(".join") != std::string::npos;
+            return std::ranges::any_of(line.events(), [&](const Event& event) {
+                if (!event.is(Commits)) return false;
+                const Step& step = *event.as<Acted>()->step;
+                const raft::Configuration old =
+                    raft::configuration_at(step.before, step.before.commit_index).configuration;
+                const raft::Configuration now =
+                    raft::configuration_at(step.after(), step.after().commit_index).configuration;
+                return now.is_joint() == line.said.key.ends_with("ing") && old != now &&
+                       line.each(line.nodes(),
+                                 [&](const raft::Node& node) { return now.members.contains(node.id) == is_added; });
+            });
+        });
     add(registry, {"caption.commits.note", "caption.commits.several"}, [](const Line& line) {
         return line.acts(Commits, [&](const Step& step) {
             const raft::Quorum copies = known_copies(step.after(), line.last_entry());
@@ -499,6 +434,13 @@ void add_faults(Registry& registry) {
     });
     add(registry, {"caption.groups"},
         [](const Line& line) { return line.number("groups") == sim::groups_of(line.world).count; });
+    add(registry, {"caption.lost_in_cut"}, [](const Line& line) {
+        return line.each(line.nodes(), [&](const raft::Node& node) {
+            return std::ranges::any_of(line.world.network.in_flight(), [&](const sim::InFlight* message) {
+                return message->message.to == node.id && message->lost && message->cut;
+            });
+        });
+    });
     add(registry, {"caption.healed"}, [](const Line& line) { return sim::cuts_of(line.world) == sim::Cuts{}; });
     add(registry, {"caption.asks.down", "caption.sender_crashed"},
         [](const Line& line) { return !line.world.servers[line.node("peer").id].up; });
@@ -536,18 +478,20 @@ const Registration kCaptions([](Registry& registry) {
     registry.source("captions", check_captions);
     for (const auto add_group : {add_elections, add_leaders, add_writes, add_repairs, add_faults})
         add_group(registry);
-    // The usual runs are too few for these. The test Stories has the first.
-    registry.rare({"caption.steps_down_and_replaces"});
+    // The usual runs are too few for these. The test Stories has the first three.
+    registry.rare({"caption.steps_down_and_replaces", "caption.refuses_briefly", "caption.would_not"});
     registry.rare_in_one_form({"caption.adopts_term"});
     // Parts of other texts, whose predicates read them.
-    registry.labels(
-        {"caption.and", "caption.comma", "caption.to", "caption.entry", "caption.two_entries", "caption.entries"});
+    registry.labels({"caption.and", "caption.two_outcomes", "caption.commits_change", "caption.comma", "caption.to",
+                     "caption.entry", "caption.two_entries", "caption.entries"});
     registry.general_texts({"caption.about.*", "caption.adopts_term.note", "caption.appends.configuration",
                             "caption.appends.read", "caption.appends_several.note", "caption.backs_up.note",
                             "caption.campaigns_again.note", "caption.follow.note", "caption.heartbeats.note",
                             "caption.joint", "caption.leader_crashed", "caption.logs_agree.note", "caption.one_vote",
                             "caption.pause.note", "caption.queues.note", "caption.restart.note", "caption.rings",
                             "caption.sends.note"});
+    // The stage puts these on the messages that "caption.lost_in_cut" is about.
+    registry.labels({"message.lost_in_cut", "message.lost_in_cut_brief"});
     registry.general_texts({"caption.several_clients.note", "caption.tally.note", "caption.under_load.note"});
 });
 

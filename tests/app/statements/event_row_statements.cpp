@@ -360,21 +360,11 @@ void add_election_stories(Registry& registry) {
                              return acted.event.term == said.number("term") && event.at == context.detail<sim::Time>();
                          });
     });
-    registry.statement("line.candidates", [](const Phrase& said, const Context& context) {
-        return std::cmp_equal(said.number("count"), said.nodes("nodes").size()) &&
-               holds_for_each(said.nodes("nodes"), [&](raft::NodeId node) {
-                   const sim::Server& server = context.world.servers[node];
-                   return server.up && server.node.role == raft::Role::Candidate &&
-                          server.node.current_term == said.number("term");
-               });
-    });
-    registry.statement("line.no_winner", [](const Phrase& said, const Context& context) {
-        const auto happened = [&](NodeEventKind kind) {
-            return std::ranges::any_of(context.moment.past().between(0, context.world.now), [&](const Event& event) {
-                return event.is(kind) && event.as<Acted>()->event.term == said.number("term");
-            });
-        };
-        return happened(NodeEventKind::StartsElection) && !happened(NodeEventKind::BecomesLeader);
+    registry.statement("line.candidate", [](const Phrase& said, const Context& context) {
+        return has_acted(context, said.node("node"), NodeEventKind::StartsElection,
+                         [&](const Event& event, const Acted& acted) {
+                             return acted.event.term == said.number("term") && event.at == context.detail<sim::Time>();
+                         });
     });
     registry.statement("line.futile", [](const Phrase& said, const Context& context) {
         const auto is_futile = [](const Event& event, const Acted&) { return !majority_can_answer(event); };

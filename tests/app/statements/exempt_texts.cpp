@@ -12,7 +12,7 @@ const Registration kExemptTexts([](Registry& registry) {
         "box.rule", "box.section_of_thesis", "break.card_of_fault", "break.card_of_mistake", "break.card_of_rule",
         "break.title_of_fault", "break.title_of_mistake", "break.title_of_rule", "break.title_of_several",
         "course.again", "course.continue", "course.continue_at", "course.minutes", "course.minutes_left",
-        "course.to_topic", "lecture.copy_of", "lecture.length", "hand.does", "hand.does.finger",
+        "course.to_topic", "lecture.copy_of", "lecture.broken_item", "lecture.length", "hand.does", "hand.does.finger",
         "help.language", "kind.breaks.next", "kind.challenge.next", "kind.exam.next", "kind.lab.next", "kind.lesson.next",
         "kind.question.next", "kind.recap.next", "kind.scenario.next", "kind.trace.next", "setup.name"});
     // Commands, and questions to the user. They name their objects, and claim nothing about them.
@@ -27,7 +27,7 @@ const Registration kExemptTexts([](Registry& registry) {
     registry.general_texts({
         "error.browser_cannot_read", "error.export", "error.link", "error.link_part", "error.no_opener", "error.open",
         "error.no_blank_page", "error.paste", "error.recording", "error.save", "error.set_aside", "error.settings", "error.storage", "error.unsound",
-        "file.replaces", "film.hint", "film.lasts", "film.lasts_longer", "film.no_name", "film.records",
+        "file.replaces", "film.hint", "film.lasts", "film.lasts_longer", "film.no_name", "film.records", "slides.saving", "slides.saved", "slides.saved_among_others",
         "futures.deleted", "futures.deleted.finger", "gesture.held", "keys.why_select", "lab.refused",
         "lab.refused_cluster", "lab.refused_fixed", "lab.refused_timers", "setup.empty", "setup.no_number",
         "setup.no_time", "setup.order", "setup.out_of_range", "until.gives_up", "until.no_entry", "until.problem"});

@@ -129,6 +129,16 @@ TEST(Lecture, resumes_after_a_crash_but_not_after_quitting) {
     EXPECT_EQ(projected(ui), before);
 }
 
+TEST(Lecture, a_second_window_does_not_resume_one_that_is_running) {
+    const TempFolder folder;
+    Interface first(lecture_hall("topic=lecture-45", folder.path()));
+    first.click("item5");
+    app_tests::Setup start = lecture_hall("place=learn", folder.path());
+    start.may_resume = true;
+    Interface second(start);
+    EXPECT_FALSE(second.program().is_lecturing());
+}
+
 TEST(Lecture, has_presentation_size_until_it_is_left_and_escape_does_not_leave_it) {
     Interface ui(lecture_hall("topic=lecture-45"));
     for (const char* item : {"item1", "item2"}) {

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <cmath>
 
 #include "raft/sim/logs.h"
 #include "raft/sim/random.h"
@@ -203,6 +204,33 @@ TEST(LogTable, shows_next_index_while_the_leader_goes_back_in_a_log_without_conf
     EXPECT_TRUE(has_text(with_table(world, render_tests::view()), "A’s nextIndex"));
     sim::advance(world, ms(900));
     EXPECT_FALSE(has_text(with_table(world, render_tests::view()), "A’s nextIndex"));
+}
+
+TEST(LogTable, keeps_the_marks_of_a_repair_in_their_rows_and_off_the_terms) {
+    history::Run run = render_tests::with_logs({{1, 4, 4, 5}, {1, 4}, {1, 2, 2, 3, 3}, {1}, {1, 4, 4, 5}});
+    sim::World world = run.at(0);
+    sim::apply(world, sim::FireTimer{0});
+    const View view = render_tests::view();
+    std::size_t struck_count = 0;
+    for (; world.now < ms(400); sim::advance(world, world.now + ms(5))) {
+        const Scene scene = with_table(world, view);
+        const auto first_cell = [&](raft::NodeId node) { return *hit_area_of(scene, EntryTarget{node, 1})->rect; };
+        const float pitch = first_cell(1).y - first_cell(0).y;
+        const float gap = pitch - first_cell(0).height;
+        for (const Shape& shape : scene.shapes) {
+            const auto* marker = std::get_if<Polygon>(&shape);
+            if (marker == nullptr || marker->points.size() != 3 || marker->points[0].x < first_cell(0).x) continue;
+            const float bottom = marker->points.back().y - first_cell(0).y;
+            if (bottom < 5 * pitch) EXPECT_LT(std::fmod(bottom, pitch), pitch - 0.4F * gap) << world.now;
+        }
+        for (const Rect& struck : scene.struck) {
+            ++struck_count;
+            for (const HitArea& hit : scene.hits)
+                EXPECT_FALSE(std::holds_alternative<EntryTarget>(hit.target) &&
+                             overlap(grown(*hit.rect, -0.1F), struck));
+        }
+    }
+    EXPECT_GT(struck_count, 0U);
 }
 
 TEST(LogTable, configuration_has_round_ends_and_a_write_does_not) {

@@ -68,7 +68,7 @@ history::Run run_with_overwritten_entry() {
                                         {ms(400), sim::Heal{}}});
 }
 
-TEST(OverwrittenEntry, is_struck_through_and_stays_within_its_column) {
+TEST(OverwrittenEntry, is_struck_through_and_stays_with_its_replacement) {
     history::Run run = run_with_overwritten_entry();
     const sim::Time overwritten_at = run.at(ms(600)).servers[2].recent.removal.at;
     View view = render_tests::view();
@@ -80,10 +80,16 @@ TEST(OverwrittenEntry, is_struck_through_and_stays_within_its_column) {
             const Scene scene = stage_scene(run.at(overwritten_at), view, area);
             ASSERT_EQ(scene.struck.size(), 1U);
             const Rect cell = *std::ranges::find(scene.hits, Target(EntryTarget{2, 1}), &HitArea::target)->rect;
-            EXPECT_GE(scene.struck[0].x, cell.x - 0.01F);
-            EXPECT_LE(scene.struck[0].right(), cell.right() + 0.01F);
-            EXPECT_TRUE(overlap(grown(cell, 2), scene.struck[0]));
-            EXPECT_GT(scene.struck[0].bottom(), cell.bottom());
+            if (has_table || area == kPhone) { // in a table it stands beside its replacement, and covers nothing
+                EXPECT_NEAR(scene.struck[0].x, cell.right(), 0.01F);
+                EXPECT_GE(scene.struck[0].y, cell.y);
+                EXPECT_LE(scene.struck[0].bottom(), cell.bottom());
+            } else {
+                EXPECT_GE(scene.struck[0].x, cell.x - 0.01F);
+                EXPECT_LE(scene.struck[0].right(), cell.right() + 0.01F);
+                EXPECT_TRUE(overlap(grown(cell, 2), scene.struck[0]));
+                EXPECT_GT(scene.struck[0].bottom(), cell.bottom());
+            }
             const Rect next_row = *std::ranges::find(scene.hits, Target(EntryTarget{3, 1}), &HitArea::target)->rect;
             EXPECT_FALSE(overlap(next_row, scene.struck[0]));
             if (area == kDesktop) {

@@ -140,5 +140,18 @@ TEST(Client, fades_some_time_after_it_has_finished) {
     EXPECT_TRUE(has_full_color(ms(600)));
 }
 
+TEST(Client, leaves_a_projector_once_it_has_faded) {
+    history::Run run = render_tests::with_leader_c({{ms(200), sim::Request{1, 2, {raft::Op::Set, 1}}}});
+    View view = render_tests::view();
+    const auto is_drawn = [&](sim::Time at) {
+        return std::ranges::count(stage_scene(run.at(at), view, kArea).hits, Target(ClientTarget{1}),
+                                  &HitArea::target) > 0;
+    };
+    EXPECT_TRUE(is_drawn(ms(600)));
+    view.presenting = true;
+    EXPECT_TRUE(is_drawn(sim::find_client(run.at(ms(600)), 1)->ended));
+    EXPECT_FALSE(is_drawn(ms(600)));
+}
+
 } // namespace
 } // namespace render

@@ -179,6 +179,44 @@ TEST(Message, lost_message_ends_in_a_cross) {
     EXPECT_EQ(count_cross_strokes(ms(20)), 2);
 }
 
+TEST(Message, sent_into_a_cut_looks_lost_at_once_when_the_link_is_restored) {
+    sim::World world = two_nodes();
+    sim::apply(world, sim::Cut{0, 1});
+    sim::apply(world, sim::FireTimer{0});
+    const auto says_lost = [&] {
+        return std::ranges::any_of(stage_scene(world, render_tests::view(), kArea).shapes, [](const Shape& shape) {
+            const auto* text = std::get_if<Text>(&shape);
+            return text != nullptr && text->text.starts_with("lost");
+        });
+    };
+    sim::advance(world, ms(2));
+    EXPECT_FALSE(says_lost()) << "the cut explains it";
+    sim::apply(world, sim::Heal{});
+    EXPECT_TRUE(says_lost());
+}
+
+TEST(Message, passes_the_label_of_its_links_delay_without_covering_it) {
+    sim::World world = sim::make_world(render_tests::config(5));
+    for (const raft::NodeId to : {1, 3})
+        sim::apply(world, sim::Latency{{ms(60), ms(60)}, 0, to, /*both=*/true});
+    sim::apply(world, sim::FireTimer{0});
+    for (; world.now < ms(120); sim::advance(world, world.now + ms(2))) {
+        const Scene scene = stage_scene(world, render_tests::view(), kArea);
+        int labels = 0;
+        for (const Shape& shape : scene.shapes) {
+            const auto* text = std::get_if<Text>(&shape);
+            if (text == nullptr || text->text != "60 ms") continue;
+            ++labels;
+            for (const sim::InFlight* sent : world.network.in_flight()) {
+                const auto hit = std::ranges::find(scene.hits, Target(MessageTarget{sent->id}), &HitArea::target);
+                const bool is_on_slow_link = sent->due - sent->sent == ms(60);
+                EXPECT_FALSE(is_on_slow_link && overlap(text_box(*text), rect_around(hit->a, 16, 16))) << world.now;
+            }
+        }
+        EXPECT_EQ(labels, 2);
+    }
+}
+
 const HitArea& area_of_message(const Scene& scene, sim::MessageId id) {
     return *std::ranges::find(scene.hits, Target(MessageTarget{id}), &HitArea::target);
 }

@@ -17,6 +17,13 @@ struct FilmProgress {
     int frame_count = 0;
 };
 
+struct SlidesProgress {
+    bool is_working = false;
+    std::size_t done = 0;
+    std::size_t count = 0;         // 0 until the stops are known
+    std::optional<Notice> problem; // of the last attempt
+};
+
 struct DialogContext {
     const WindowContext& window;
     const Session& session;
@@ -24,10 +31,11 @@ struct DialogContext {
     const LessonDraft& lesson_draft;
     RunPolicy policy;
 
-    std::string suggested_path; // for a film
+    std::string suggested_path; // for a film or for slides
     // The formats that can be recorded, once the film dialog is open and the platform has named them.
     std::optional<FilmKinds> film_kinds;
-    std::optional<FilmProgress> film;   // while one is being recorded
+    std::optional<FilmProgress> film; // while one is being recorded
+    SlidesProgress slides = {};
     const LiveSearch* search = nullptr; // the search for a counterexample; may be null
 };
 

@@ -58,6 +58,21 @@ void draw_film_duration(const Style& style, const RecordFilm& film, bool uses_sl
 
 } // namespace
 
+void time_range_fields(const Style& style, std::string& from, std::string& to) {
+    const auto time_field = [&](std::string_view key, const char* id, std::string& value) {
+        ImGui::AlignTextToFramePadding();
+        text_colored(style.text(key), style.theme.muted_text);
+        ImGui::SameLine(0, style.em * 0.5F);
+        ImGui::SetNextItemWidth(style.em * kTimeFieldWidth);
+        ImGui::InputText(id, &value, ImGuiInputTextFlags_AutoSelectAll);
+        describe_field(value);
+        ImGui::SameLine(0, style.em);
+    };
+    time_field("film.from", "###film_from", from);
+    time_field("film.to", "###film_to", to);
+    text_colored(style.text("film.seconds"), style.theme.muted_text);
+}
+
 void FilmDialog::init(const DialogContext& context) {
     const sim::Time end = context.session.end();
     const sim::Time from = std::min(context.view_state.visible_from, end);
@@ -73,18 +88,7 @@ void FilmDialog::init(const DialogContext& context) {
 }
 
 void FilmDialog::draw_fields(const Style& style) {
-    const auto time_field = [&](std::string_view key, const char* id, std::string& value) {
-        ImGui::AlignTextToFramePadding();
-        text_colored(style.text(key), style.theme.muted_text);
-        ImGui::SameLine(0, style.em * 0.5F);
-        ImGui::SetNextItemWidth(style.em * kTimeFieldWidth);
-        ImGui::InputText(id, &value, ImGuiInputTextFlags_AutoSelectAll);
-        describe_field(value);
-        ImGui::SameLine(0, style.em);
-    };
-    time_field("film.from", "###film_from", form_.from);
-    time_field("film.to", "###film_to", form_.to);
-    text_colored(style.text("film.seconds"), style.theme.muted_text);
+    time_range_fields(style, form_.from, form_.to);
     ImGui::AlignTextToFramePadding();
     text_colored(style.text("film.speed"), style.theme.muted_text);
     ImGui::SameLine(0, style.em * 0.5F);

@@ -10,6 +10,9 @@
 
 namespace app {
 
+// Draws a line with the fields for two times in seconds.
+void time_range_fields(const Style& style, std::string& from, std::string& to);
+
 class FilmDialog {
   public:
     void show(const Style& style, const DialogContext& context, Actions& actions);

@@ -11,6 +11,7 @@ void PlayDialogs::show(const Style& style, const DialogContext& context, Actions
     const Dialog dialog = context.window.overlays.dialog;
     if (std::exchange(last_dialog_, dialog) != dialog) {
         film_.reset();
+        slides_.reset();
         cluster_.reset();
         run_until_.reset();
         break_it_.reset();
@@ -24,6 +25,7 @@ void PlayDialogs::show(const Style& style, const DialogContext& context, Actions
         case PlayDialog::RunUntil: return run_until_.show(style, context, actions);
         case PlayDialog::BreakIt: return break_it_.show(style, context, actions);
         case PlayDialog::Film: return film_.show(style, context, actions);
+        case PlayDialog::Slides: return slides_.show(style, context, actions);
         case PlayDialog::SaveLesson: return save_lesson_dialog(style, context, actions);
         case PlayDialog::ShowOfHands: return; // it takes the place of the lesson card
     }

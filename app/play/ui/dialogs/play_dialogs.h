@@ -6,6 +6,7 @@
 #include "app/play/ui/dialogs/film_dialog.h"
 #include "app/play/ui/dialogs/help_dialog.h"
 #include "app/play/ui/dialogs/run_until_dialog.h"
+#include "app/play/ui/dialogs/slides_dialog.h"
 
 namespace app {
 
@@ -18,6 +19,7 @@ class PlayDialogs {
     Dialog last_dialog_;
     HelpDialog help_;
     FilmDialog film_;
+    SlidesDialog slides_;
     ClusterDialog cluster_;
     RunUntilDialog run_until_;
     BreakDialog break_it_;

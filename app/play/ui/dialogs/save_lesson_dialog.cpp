@@ -27,7 +27,7 @@ void bookmark_name_row(const Style& style, const sim::Bookmark& bookmark, const 
     if (is_now && ImGui::IsWindowAppearing() && style.touch_size == 0) ImGui::SetKeyboardFocusHere();
     const std::string_view hint = style.text(is_now ? "save_lesson.now" : "save_lesson.unnamed");
     if (const auto typed = text_field(id.c_str(), hint, step_text_of(bookmark)))
-        actions.emplace_back(SetBookmark{bookmark.at, typed->empty() ? seconds_text(bookmark.at) : *typed});
+        actions.emplace_back(SetBookmark{bookmark.position(), typed->empty() ? seconds_text(bookmark.at) : *typed});
     if (lesson::count_characters(bookmark.name) > lesson::kMaxTextLength)
         prose(style, style.text("save_lesson.too_long"), style.theme.trouble_text, kSmall);
 }
@@ -35,7 +35,8 @@ void bookmark_name_row(const Style& style, const sim::Bookmark& bookmark, const 
 void bookmark_name_rows(const Style& style, const Session& session, Actions& actions) {
     std::vector<sim::Bookmark> rows = session.bookmarks();
     const auto current = std::ranges::lower_bound(rows, session.now(), {}, &sim::Bookmark::at);
-    if (current == rows.end() || current->at != session.now()) rows.insert(current, {session.now(), ""});
+    if (current == rows.end() || current->at != session.now())
+        rows.insert(current, {session.now(), "", session.position().actions});
     for (std::size_t row = 0; row < rows.size(); ++row) {
         bookmark_name_row(style, rows[row], "###step_text" + std::to_string(row), rows[row].at == session.now(),
                           actions);

@@ -48,7 +48,7 @@ void file_items(const Style& style, const CommandMenuContext& context, Actions& 
 
 void share_items(const Style& style, const CommandMenuContext& context, Actions& actions) {
     if (context.window.can_share) command_item(style, context.commands, Command::ShareView, actions);
-    for (const Command command : {Command::Export, Command::ExportStage, Command::Film})
+    for (const Command command : {Command::Export, Command::ExportStage, Command::Slides, Command::Film})
         command_item(style, context.commands, command, actions);
 }
 

@@ -11,6 +11,7 @@
 #include "app/play/ui/feature/command_menus.h"
 #include "app/play/ui/feature/run_opening.h"
 #include "app/play/ui/feature/run_saving.h"
+#include "app/play/ui/feature/slide_export.h"
 #include "app/play/ui/run_screen.h"
 #include "app/play/ui/shared/shortcuts.h"
 #include "app/system/os/system.h"
@@ -22,7 +23,7 @@ namespace {
 class PlayService final : public Service {
   public:
     explicit PlayService(const Workspace& workspace)
-        : workspace_(workspace), play_(play_state(workspace)), film_(workspace) {}
+        : workspace_(workspace), play_(play_state(workspace)), film_(workspace), slides_(workspace) {}
 
     void show_screen(const std::shared_ptr<Screen>& top, bool is_lecturing) override;
     bool apply(const Style& style, const Action& action, Actions& consequences) override;
@@ -41,7 +42,9 @@ class PlayService final : public Service {
 
     Actions tick(const Style& style, double seconds) override;
     void idle(double seconds) override { app::tick(play_.view_state, seconds); }
-    bool is_working() const override { return film_.progress() || (search_ && search_->is_running()); }
+    bool is_working() const override {
+        return film_.progress() || slides_.progress().is_working || (search_ && search_->is_running());
+    }
     double seconds_until_change() const override { return seconds_until_view_change(play_.view_state); }
 
     bool has_pending_writes() const override { return play_.autosave.has_pending_write(); }
@@ -67,6 +70,7 @@ class PlayService final : public Service {
     const Screen* top_ = nullptr; // null before the first screen opens
     PlayDialogs dialogs_;
     FilmRecorder film_;
+    SlideExport slides_;
     std::optional<LiveSearch> search_; // for a counterexample, while its dialog is open
     bool was_menu_open_ = false;
 };
@@ -175,6 +179,7 @@ Actions PlayService::handle(const Style& style, const RunAction& action) {
                    [&](CopyRun) { next = copy_run(workspace_); },
                    [&](const RecordFilm& film) { film_.start(style, film); },
                    [&](StopFilm) { film_.stop(); },
+                   [&](const SaveSlides& slides) { slides_.start(style, slides); },
                    [&](ReadLesson) {
                        if (visible_run() != nullptr && visible_run()->lesson() != nullptr)
                            next = read_lesson(workspace_);
@@ -194,8 +199,8 @@ Actions PlayService::show_what_breaks(const ShowWhatBreaks& action) {
     }
     explore::Request request{.flaws = action.flaws};
     if (action.from_here) {
-        file::Scenario branch = current_branch_of(document().session());
-        request.from = {std::move(branch.config), std::move(branch.inputs), document().session().now()};
+        const PastOfRun past = document().session().past();
+        request.from = {past.run.config(), past.inputs().to_vector(), past.end.at};
     }
     search_.emplace(std::move(request));
     return {ShowDialog{PlayDialog::BreakIt}};
@@ -222,11 +227,14 @@ void PlayService::draw_dialog(const Style& style, const WindowContext& window, A
                           .lesson_draft = document().lesson_draft(),
                           .policy = document().policy(),
                           .film = film_.progress(),
+                          .slides = slides_.progress(),
                           .search = search_ ? &*search_ : nullptr};
     if (window.overlays.dialog == PlayDialog::Film) { // asking the system for these is slow
         context.suggested_path = suggest_file(PlayDialog::Film)->path.string();
         context.film_kinds = workspace_.platform.film_kinds();
     }
+    if (window.overlays.dialog == PlayDialog::Slides)
+        context.suggested_path = suggest_file(PlayDialog::Slides)->path.string();
     dialogs_.show(style, context, actions);
 }
 
@@ -245,7 +253,9 @@ Actions PlayService::tick(const Style& style, double seconds) {
     was_menu_open_ = is_menu_open;
     app::tick(play_.view_state, seconds);
     film_.advance(style);
-    return continue_search();
+    Actions next = slides_.advance();
+    std::ranges::move(continue_search(), std::back_inserter(next));
+    return next;
 }
 
 void PlayService::flush() {

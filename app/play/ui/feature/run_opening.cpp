@@ -65,7 +65,7 @@ NewRun new_run(const Workspace& workspace, const file::Scenario& scenario, const
     const PlayState& play = play_state(workspace);
     const std::string id = play.scenarios.id_of(file);
     Document document(scenario, {file, id}, play.run->document().speed_of_next_run());
-    if (scenario.now) document.session().show_as_saved(*scenario.now);
+    if (scenario.now) document.session().show_as_saved({*scenario.now, scenario.now_actions});
     const auto screen = std::make_shared<RunScreen>(
         workspace, std::move(document), item != nullptr ? item : workspace.course.find(item_key(kScenarioKind, id)));
     NewRun run{screen, {PushScreen{screen}}};
@@ -81,7 +81,7 @@ NewRun continued_run(const Workspace& workspace, const file::Scenario& saved) {
     NewRun run = new_run(workspace, saved);
     run.session().make_undoable();
     run.session().set_playing(false);
-    run.actions.emplace_back(GoTo{saved.until.value_or(0)});
+    run.actions.emplace_back(GoTo{{saved.until.value_or(0), saved.now_actions}});
     return run;
 }
 
@@ -153,7 +153,7 @@ void add_view_of_link(const Workspace& workspace, const ShareLink& link, Actions
         play_state(workspace).view_state.tab = *link.tab; // unlike ShowTab, this leaves a collapsed panel closed
     }
     if (link.step) actions.emplace_back(GoToStep{static_cast<std::size_t>(*link.step - 1)});
-    if (link.at) actions.emplace_back(PauseAt{{}, *link.at});
+    if (link.at) actions.emplace_back(PauseAt{{}, {*link.at, link.actions}});
     if (link.question) actions.emplace_back(AskWhyNot{link.question});
     if (auto notice = notice_about(link)) actions.emplace_back(ShowNotice{std::move(*notice)});
 }

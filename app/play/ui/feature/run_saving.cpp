@@ -46,8 +46,7 @@ Actions save_run(const Workspace& workspace) {
 
 Actions save_run_as(const Workspace& workspace, const std::string& path) {
     Document& document = play_state(workspace).run->document();
-    file::Scenario scenario = document.session().scenario();
-    scenario.now = document.session().now();
+    const file::Scenario scenario = document.session().scenario_with_position();
     if (const auto problem = write_whole_file(path, file::write_scenario(scenario)))
         return {ShowNotice{error_notice("error.save", path + ": " + problem->message)}};
     document.saved_as(path);
@@ -112,7 +111,7 @@ void FilmRecorder::start(const Style& style, const RecordFilm& film) {
     if (const auto* error = std::get_if<std::string>(&writer)) return show_error(overlays, "error.export", *error);
     const Document& document = play_state(workspace_).run->document();
     const Session& session = document.session();
-    history::Run run(session.run().config(), session.run().inputs(session.position().branch).to_vector());
+    history::Run run(session.run().config(), session.run().inputs(session.branch()).to_vector());
     const bool is_slowed = workspace_.settings.slow_motion && document.policy().has_captions;
     film_.emplace(std::get<std::unique_ptr<FilmWriter>>(std::move(writer)), film, std::move(run),
                   is_slowed ? SlowMotion::Everything : SlowMotion::Off);

@@ -41,28 +41,30 @@ std::string name_or_time(const sim::Bookmark& bookmark) {
 // Menu items that set or remove a bookmark at this time, and that go to the other bookmarks.
 void bookmark_items(const Style& style, const RunContext& context, sim::Time at, Actions& actions) {
     const std::vector<sim::Bookmark>& bookmarks = context.session.bookmarks();
-    const auto existing = std::ranges::find(bookmarks, at, &sim::Bookmark::at);
+    const sim::Bookmark* existing = context.session.bookmark_at(at);
+    sim::Position position = at == context.session.now() ? context.session.position() : at;
+    if (existing != nullptr) position = existing->position();
     if (const Submenu menu(style, style.imgui_label("menu.bookmark", "bookmark")); menu) {
-        std::string name = existing == bookmarks.end() ? std::string() : existing->name;
+        std::string name = existing == nullptr ? std::string() : existing->name;
         text_colored(style.text("menu.bookmark_name"), style.theme.muted_text);
         ImGui::SetNextItemWidth(style.em * 14);
         if (ImGui::IsWindowAppearing()) ImGui::SetKeyboardFocusHere();
         const bool is_entered = ImGui::InputText("###bookmark_name", &name, ImGuiInputTextFlags_EnterReturnsTrue);
         describe_field(name, style.text("menu.bookmark_name"));
         if (is_entered) {
-            actions.emplace_back(SetBookmark{at, name.empty() ? seconds_text(at) : name});
+            actions.emplace_back(SetBookmark{position, name.empty() ? seconds_text(at) : name});
             ImGui::CloseCurrentPopup();
         }
     }
     const char* key = at == context.session.now() ? visible_shortcut(style, key_label(Command::Bookmark)) : nullptr;
-    if (existing != bookmarks.end() &&
+    if (existing != nullptr &&
         ImGui::MenuItem(style.imgui_label("menu.remove_bookmark", "remove_bookmark").c_str(), key)) {
         actions.emplace_back(SetBookmark{at, {}});
     }
     std::vector<MenuRow> rows;
     rows.reserve(bookmarks.size());
     for (const sim::Bookmark& mark : bookmarks) {
-        rows.push_back({name_or_time(mark) + "###bookmark_" + std::to_string(mark.at), GoTo{mark.at}, false,
+        rows.push_back({name_or_time(mark) + "###bookmark_" + std::to_string(mark.at), GoTo{mark.position()}, false,
                         seconds_text(mark.at)});
     }
     submenu_of_rows(style, style.imgui_label("menu.bookmarks", "bookmarks"), rows, actions);

@@ -30,6 +30,7 @@ struct RunContent {
     double speed = 0; // the current playback speed; the session holds the speed that the user selected
     double usual_speed = kDefaultSpeed; // higher for a run with long timeouts
     bool is_finished = false;           // the user is at the end of the lesson or scenario, outside a lecture
+    bool has_left_prepared_run = false; // the lecturer has changed a run that is an item of a lecture
     RunPolicy policy = {};
 
     const LessonPlayer* lesson = nullptr; // null unless a lesson is open

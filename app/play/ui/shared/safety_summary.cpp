@@ -26,7 +26,7 @@ render::Color color_of(const Style& style, check::Status status) {
 
 void safety_summary(const Style& style, const RunContext& context, ImVec2 size, Actions& actions) {
     using enum check::Status;
-    const check::Verdict verdict = context.session.history().verdict(context.session.now());
+    const check::Verdict verdict = context.session.past().history().verdict(context.session.now());
     const check::Status status = overall_status(verdict);
     std::string name;
     for (std::size_t i = 0; i < check::kFigure3PropertyCount; ++i) {

@@ -26,7 +26,7 @@ std::string answer_text(State state, std::int64_t result) {
 // `request` is a sim::Client or one of its past requests.
 ClientStateLabel client_label_of(const Style& style, const RunContext& context, raft::ClientId client,
                                  const auto& request) {
-    const history::LogOrder& answers = context.session.history().operations().log_order();
+    const history::LogOrder& answers = context.session.past().history().operations().log_order();
     if (request.state == State::Done && answers.is_wrong(client, request.ended))
         return {std::string(style.text("client.wrong")), style.theme.trouble_text};
     return client_state_label(style, request.state);

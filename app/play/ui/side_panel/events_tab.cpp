@@ -75,6 +75,10 @@ void draw_row_arrow(ImDrawList& draw_list, ImVec2 center, float radius, bool is_
     }
 }
 
+Action go_to_row(const ListedEvent& row) {
+    return row.event != 0 ? Action(GoToEvent{row.event}) : GoTo{row.at};
+}
+
 // Names the row for screen readers. Usually the texts drawn on a control do that, but a row's drawing may be copied
 // from an earlier frame without drawing any text.
 void describe_row(const ListedEvent& event, bool is_current) {
@@ -228,7 +232,8 @@ void EventRowPainter::draw(const Style& style, const ListedEvent& event, RowTime
 }
 
 void EventRowPainter::draw_buttons(const Style& style, const ListedEvent& event, RowTime when,
-                                   const history::ExpandedRows& expanded, ImVec2 corner, Actions& actions) {
+                                   const RunContext& context, ImVec2 corner, Actions& actions) {
+    const history::ExpandedRows& expanded = context.view_state.expanded;
     const float height = std::round(first_line_height(event) + 2 * row_padding(style));
     const float arrow_x = corner.x + layout_.width - layout_.arrow_width;
     ImDrawList& draw_list = *ImGui::GetWindowDrawList();
@@ -236,8 +241,12 @@ void EventRowPainter::draw_buttons(const Style& style, const ListedEvent& event,
         const TextStyle text_style(style, kSmall);
         const float x = arrow_x - layout_.time_width - layout_.why_width;
         ImGui::SetCursorScreenPos({x, corner.y});
-        if (ImGui::InvisibleButton("###row_why", {layout_.why_width, height}, ImGuiButtonFlags_EnableNav))
+        if (ImGui::InvisibleButton("###row_why", {layout_.why_width, height}, ImGuiButtonFlags_EnableNav)) {
+            // The tab would move on to later events if the run played.
+            if (context.session.playing() && context.policy.controls_time) actions.emplace_back(PlayOrPause{});
             actions.emplace_back(AskWhyNot{});
+            actions.emplace_back(ExplainEvent{event.event});
+        }
         const std::string_view why = style.text("why.title");
         name_item(why);
         const ImVec2 at{std::round(x + layout_.em / 2),
@@ -426,7 +435,7 @@ float EventList::show_latest(const Style& style, const RunContext& context, cons
         const ImVec2 corner = ImGui::GetCursorScreenPos();
         const std::string id = "###latest_event" + std::to_string(past.size() - row);
         if (ImGui::InvisibleButton(id.c_str(), {painter_.width(), height_of(row)}))
-            actions.push_back(is_current ? Action(ShowTab{Tab::Events}) : GoTo{past[row].at});
+            actions.push_back(is_current ? Action(ShowTab{Tab::Events}) : go_to_row(past[row]));
         describe_row(past[row], is_current);
         const auto fill = ImGui::IsItemHovered() ? std::optional(style.theme.sunken) : std::nullopt;
         painter_.draw(style, past[row], RowTime::Past, {}, corner, height_of(row), fill);
@@ -462,7 +471,7 @@ void EventList::draw_row(const Style& style, const RunContext& context, std::siz
         ImGui::InvisibleButton("###event", {size.x - painter_.arrow_width(), size.y}, ImGuiButtonFlags_EnableNav);
     describe_row(event, when == RowTime::Now);
     if (is_pressed) {
-        actions.push_back(has_time ? Action(GoTo{event.at}) : ToggleEventExpanded{event.fold_key});
+        actions.push_back(has_time ? go_to_row(event) : ToggleEventExpanded{event.fold_key});
         if (has_node) actions.emplace_back(Select{render::NodeTarget{node}});
     }
     const bool right_clicked = ImGui::IsItemHovered() && ImGui::IsMouseClicked(ImGuiMouseButton_Right);
@@ -479,7 +488,7 @@ void EventList::draw_row(const Style& style, const RunContext& context, std::siz
     } else if (visible) {
         painted_rows_[i].draw(*ImGui::GetWindowDrawList(), {{corner.x, corner.y}, style.theme.dark}, draw);
     }
-    painter_.draw_buttons(style, event, when, expanded, corner, actions);
+    painter_.draw_buttons(style, event, when, context, corner, actions);
     ImGui::PopID();
     ImGui::PopItemFlag();
 }

@@ -35,7 +35,7 @@ class EventRowPainter {
     void draw(const Style& style, const ListedEvent& event, RowTime when, const history::ExpandedRows& expanded,
               ImVec2 corner, float height, std::optional<render::Color> fill);
     // Draws the buttons beside the first line of text: "Why?" in the current row, and the arrow that unfolds a row.
-    void draw_buttons(const Style& style, const ListedEvent& event, RowTime when, const history::ExpandedRows& expanded,
+    void draw_buttons(const Style& style, const ListedEvent& event, RowTime when, const RunContext& context,
                       ImVec2 corner, Actions& actions);
 
     float width() const { return layout_.width; }

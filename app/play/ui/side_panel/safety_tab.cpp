@@ -181,7 +181,7 @@ void rule_buttons(const Style& style, const RunContext& context, Property proper
 
 // An imported trace is checked against more invariants than those of Figure 3. Only the violated ones are shown.
 void other_violations(const Style& style, const RunContext& context, Actions& actions) {
-    for (const check::Violation* violation : context.session.history().first_violations()) {
+    for (const check::Violation* violation : context.session.past().history().first_violations()) {
         if (check::is_in_figure_3(violation->property) || violation->at > context.session.now()) continue;
         {
             const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
@@ -209,7 +209,7 @@ void property_section(const Style& style, const RunContext& context, const check
         text_wrapped(style.text("safety." + std::string(check::id_of(property)) + ".means"), style.theme.muted_text);
     }
     if (const auto& contradiction = data.contradictions[static_cast<std::size_t>(property)]) {
-        contradiction_view(style, *context.session.history().first_violation(property, context.session.now()),
+        contradiction_view(style, *context.session.past().history().first_violation(property, context.session.now()),
                            *contradiction, actions);
     } else if (status == check::Status::Unknown) {
         const TextStyle text_style(style, kSmall);
@@ -236,7 +236,7 @@ void property_section(const Style& style, const RunContext& context, const check
 } // namespace
 
 void safety_tab(const Style& style, const RunContext& context, Actions& actions) {
-    const check::Verdict verdict = context.session.history().verdict(context.session.now());
+    const check::Verdict verdict = context.session.past().history().verdict(context.session.now());
     const check::Status clients = verdict.linearizability;
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {style.em * 0.4F, style.em * 0.2F});
     // Violations come first, because the tab may be taller than the window.

@@ -66,7 +66,7 @@ void close_panel_button(const Style& style, const SidePanelPlan& plan, Actions& 
 bool shows_safety_summary(const RunContent& context, const SidePanelPlan& plan) {
     // The Safety tab shows everything that the summary does.
     if (plan.current_tab == Tab::Safety) return false;
-    if (context.session.history().verdict(context.session.now()).is_broken()) return true;
+    if (context.session.past().history().verdict(context.session.now()).is_broken()) return true;
     // On a phone the summary would take the space of an event.
     const bool is_phone = plan.width >= context.window.size.x;
     const bool has_opened_safety_tab = context.window.settings.tabs.contains(Tab::Safety);

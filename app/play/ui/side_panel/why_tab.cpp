@@ -142,7 +142,7 @@ void event_section(const Style& style, const ViewState& view_state, std::string_
         if (events[i].node < raft::kMaxNodes)
             highlight(row_state, render::NodeTarget{events[i].node}, view_state, actions);
         if (!row_state.pressed) continue;
-        actions.emplace_back(GoTo{events[i].at});
+        actions.emplace_back(GoToEvent{events[i].number});
         actions.emplace_back(ExplainEvent{events[i].number});
     }
     if (is_short) return;

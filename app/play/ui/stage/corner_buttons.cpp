@@ -92,6 +92,18 @@ std::optional<CornerButtonPlan> plan_corner_button(const Style& style, const Run
         return {{Kind::ShowAllNodes, {left, layout.ring_area.y, button_width(style, text), height}, text}};
     }
 
+    if (context.has_left_prepared_run) {
+        render::Rect rect;
+        std::string text;
+        for (const char* key : {"lecture.return", "lecture.return_briefly"}) {
+            text = style.text(key);
+            rect = {left, layout.ring_area.y, button_width(style, text), height};
+            if (const auto corner = free_corner(layout, left, {rect.width, height}))
+                return {{Kind::BackToPreparedRun, *corner, text}};
+        }
+        return {{Kind::BackToPreparedRun, rect, text}};
+    }
+
     const bool offers_next = context.is_finished && context.window.next_item != nullptr;
     if (context.lesson != nullptr || (style.presenting && !offers_next)) return std::nullopt;
     if (offers_next) {
@@ -119,6 +131,13 @@ void corner_buttons(const Style& style, const RunContext& context, const render:
         case CornerButtonPlan::Kind::ShowAllNodes:
             if (ImGui::Button((plan->text + "###show_all_nodes").c_str(), {plan->rect.width, plan->rect.height}))
                 actions.emplace_back(ZoomToNode{});
+            break;
+        case CornerButtonPlan::Kind::BackToPreparedRun:
+            if (segment_button(style, plan->text + "###back_to_prepared_run", true)) {
+                actions.emplace_back(OpenMessage{});
+                actions.emplace_back(UndoAll{});
+            }
+            item_tooltip(style, style.text("lecture.return"));
             break;
         case CornerButtonPlan::Kind::NextItem:
             if (segment_button(style, plan->text + "###next_item", true)) actions.emplace_back(OpenNextItem{});

@@ -1,5 +1,5 @@
-// The buttons that lie on the stage: two scroll long logs, and one opens the dialog "Break it" or, at the end of a
-// scenario, the next item.
+// The buttons that lie on the stage: two scroll long logs, and one opens the dialog "Break it", opens the next item at
+// the end of a scenario, or returns to the prepared run in a lecture.
 #pragma once
 
 #include <optional>
@@ -14,7 +14,7 @@
 namespace app {
 
 struct CornerButtonPlan {
-    enum class Kind { ShowAllNodes, NextItem, BreakIt };
+    enum class Kind { ShowAllNodes, BackToPreparedRun, NextItem, BreakIt };
     Kind kind{};
     render::Rect rect; // relative to the stage's corner
     std::string text;

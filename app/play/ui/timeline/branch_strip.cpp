@@ -43,7 +43,7 @@ std::vector<render::BranchLine> branch_lines_of(const Style& style, const RunCon
     const TextStyle text_style(style, kSmall, render::Weight::Bold);
     std::vector<render::BranchLine> lines;
     for (const BranchRow& row : plan.rows) {
-        const bool is_current = row.branch == context.session.position().branch;
+        const bool is_current = row.branch == context.session.branch();
         lines.push_back({.name = ellipsize(branch_name(run, row.branch, style.catalog), style.em * kMaxNameWidth),
                          .outcome = is_current ? std::string() : outcome_text(style, run, row.branch),
                          .parent = row.parent_row,
@@ -60,7 +60,7 @@ void all_branches_menu(const Style& style, const RunContext& context, const std:
         item_tooltip(style, style.text("help.futures_more"));
         return;
     }
-    const history::BranchId current = context.session.position().branch;
+    const history::BranchId current = context.session.branch();
     std::vector<MenuRow> rows;
     for (const BranchRow& row : branch_tree(context.session, context.lesson != nullptr)) {
         const std::string name = branch_name(context.session.run(), row.branch, style.catalog);
@@ -95,7 +95,7 @@ void branch_buttons(const Style& style, const RunContext& context, Actions& acti
 // Returns whether the user chose the item.
 bool delete_branch_item(const Style& style, const RunContext& context, history::BranchId branch) {
     const auto deleted = context.session.run().with_descendants(branch);
-    const bool deletes_current = std::ranges::binary_search(deleted, context.session.position().branch);
+    const bool deletes_current = std::ranges::binary_search(deleted, context.session.branch());
     // In a lesson, the current branch cannot be deleted, because the lesson's own branch would then be shown.
     const bool cannot_delete = branch == 0 || (context.lesson != nullptr && deletes_current);
     const std::string caption = style.catalog.fill(
@@ -144,7 +144,7 @@ std::optional<BranchStripPlan> plan_branch_strip(const Style& style, const RunCo
         const BranchStripPlan buttons{.height = branch_buttons_height(style)};
         return buttons.height <= available_height ? std::optional(buttons) : std::nullopt;
     }
-    BranchStripPlan plan{.rows = nearest_branches(tree, context.session.position().branch, fitting_rows)};
+    BranchStripPlan plan{.rows = nearest_branches(tree, context.session.branch(), fitting_rows)};
     plan.omitted_count = tree.size() - plan.rows.size();
     plan.height = std::round(render::branch_diagram_height(plan.rows.size(), style.em));
     const TextStyle text_style(style, kSmall, render::Weight::Bold);
@@ -212,7 +212,7 @@ void BranchStrip::row(const Style& style, const RunContext& context, history::Br
     const bool by_key = context.view_state.keyboard_focus && ImGui::IsItemFocused() && menu_key_pressed();
     if (AccessibleNode* node = accessible_item()) {
         node->name = branch_name(context.session.run(), branch, style.catalog);
-        node->is_current = branch == context.session.position().branch;
+        node->is_current = branch == context.session.branch();
     }
     item_tooltip(style, style.text("help.future"));
     if (right_clicked || by_key) open_menu(context, branch);
@@ -220,7 +220,7 @@ void BranchStrip::row(const Style& style, const RunContext& context, history::Br
 
 // A button with the name of the current branch. It opens the same menu as a row of the strip.
 void BranchStrip::current_branch_button(const Style& style, const RunContext& context) {
-    const history::BranchId current = context.session.position().branch;
+    const history::BranchId current = context.session.branch();
     const float available_width = ImGui::GetContentRegionAvail().x - ImGui::GetStyle().FramePadding.x * 2;
     if (available_width < kMinNameWidth * style.em) return;
     const std::string name = ellipsize(branch_name(context.session.run(), current, style.catalog), available_width);
@@ -250,7 +250,7 @@ void BranchStrip::menu(const Style& style, const RunContext& context, Actions& a
         menu_branch_.reset();
         return;
     }
-    const history::BranchId current = context.session.position().branch;
+    const history::BranchId current = context.session.branch();
     const auto apply_and_close = [&](const Action& action) {
         actions.emplace_back(action);
         ImGui::CloseCurrentPopup();

@@ -83,14 +83,20 @@ void press_name(const render::Target& name, Actions& actions) {
     }
 }
 
-// Goes to the item's time and selects its target.
-void press_item(const render::TimelineItem& item, Actions& actions) {
-    actions.emplace_back(GoTo{item.at});
+// Goes to the item, which is drawn for this branch, and selects its target.
+void press_item(const render::TimelineItem& item, history::BranchId branch, const Session& session, Actions& actions) {
+    const bool is_own_mark =
+        item.kind == render::TimelineItem::Kind::Mark && item.number != 0 && branch == session.branch();
+    sim::Position position = is_own_mark ? session.history().position_of(item.number) : item.at;
+    if (const auto* bookmark = session.bookmark_at(item.at);
+        bookmark != nullptr && item.kind == render::TimelineItem::Kind::Bookmark)
+        position = bookmark->position();
+    actions.emplace_back(GoTo{position});
     if (!std::holds_alternative<render::TimeTarget>(item.target)) actions.emplace_back(Select{item.target});
 }
 
-void handle_press(const RunContext& context, const MouseTarget& under_pointer, bool on_names, TimelineState& state,
-                  Actions& actions) {
+void handle_press(const RunContext& context, history::BranchId branch, const MouseTarget& under_pointer, bool on_names,
+                  TimelineState& state, Actions& actions) {
     state.pressed_on_names = on_names;
     state.pressed_on_item = under_pointer.item.has_value();
     if (under_pointer.name) {
@@ -101,18 +107,19 @@ void handle_press(const RunContext& context, const MouseTarget& under_pointer, b
     if (ImGui::IsMouseDoubleClicked(ImGuiMouseButton_Left)) {
         state.pressed_on_item = true;
         // Undo the first click, which has moved the playhead.
-        if (context.session.now() != state.time_before_press) actions.emplace_back(GoTo{state.time_before_press});
+        if (!context.session.is_at(state.position_before_press))
+            actions.emplace_back(GoTo{state.position_before_press});
         toggle_whole_run(context, state, actions);
         return;
     }
-    state.time_before_press = context.session.now();
-    if (under_pointer.item) press_item(*under_pointer.item, actions);
+    state.position_before_press = context.session.position();
+    if (under_pointer.item) press_item(*under_pointer.item, branch, context.session, actions);
 }
 
 // The card opens when the button is released, because a drag of the playhead often begins on a message.
 void open_clicked_message(const RunContext& context, const DrawnTimeline& drawn, const MouseTarget& under_pointer,
                           TimelineState& state, Actions& actions) {
-    if (drawn.branch != context.session.position().branch) return;
+    if (drawn.branch != context.session.branch()) return;
     if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) {
         const auto* message =
             under_pointer.item ? std::get_if<render::MessageTarget>(&under_pointer.item->target) : nullptr;
@@ -186,7 +193,7 @@ void handle_timeline_mouse(const RunContext& context, const DrawnTimeline& drawn
     const bool hovered = ImGui::IsItemHovered();
     const MouseTarget under_pointer = hovered ? target_at(drawn, mouse) : MouseTarget{};
     if (hovered && ImGui::IsMouseClicked(ImGuiMouseButton_Left)) {
-        handle_press(context, under_pointer, mouse.x < lanes.x, state, actions);
+        handle_press(context, drawn.branch, under_pointer, mouse.x < lanes.x, state, actions);
     }
     if (ImGui::IsMouseDragging(ImGuiMouseButton_Left)) state.pressed_on_item = false;
     open_clicked_message(context, drawn, under_pointer, state, actions);

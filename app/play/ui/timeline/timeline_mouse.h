@@ -23,8 +23,8 @@ struct TimelineState {
     std::optional<history::BranchId> under_mouse; // the branch whose timeline is under the mouse
     // The playhead stays at the item until the mouse is dragged. A double click sets this too.
     bool pressed_on_item = false;
-    bool pressed_on_names = false;   // the press was on the names of the lanes, so the playhead does not move at all
-    sim::Time time_before_press = 0; // the current time before the press
+    bool pressed_on_names = false; // the press was on the names of the lanes, so the playhead does not move at all
+    sim::Position position_before_press;                      // the current time before the press
     std::optional<render::TimelineItem> pressed_message = {}; // its card opens when the button is released
     std::optional<ShowTimeRange> previous_range;              // the range that the next double click returns to
 };

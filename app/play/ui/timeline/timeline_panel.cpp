@@ -184,7 +184,7 @@ void draw_timeline(const Style& style, const RunContext& context, const Timeline
     } else if (source.picture == Picture::Stage && context.data.why != nullptr && context.data.why->event) {
         causes = context.data.why->event->path;
     }
-    const bool is_current_branch = source.branch == session.position().branch;
+    const bool is_current_branch = source.branch == session.branch();
     if (is_current_branch) view.violation = context.data.violation;
     const std::vector<render::Alarm> alarms =
         is_current_branch ? alarms_of(style, session) : std::vector<render::Alarm>();
@@ -267,8 +267,8 @@ void timeline(const Style& style, const RunContext& context, TimelineState& stat
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     const ImVec2 size = ImGui::GetContentRegionAvail();
     const Session& session = context.session;
-    draw_timeline(style, context, {session.position().branch, context.data.timeline, "###times", Picture::Stage}, size,
-                  state, actions);
+    draw_timeline(style, context, {session.branch(), context.data.timeline, "###times", Picture::Stage}, size, state,
+                  actions);
     const bool is_empty =
         context.data.events->past_count == 0 && last_known_in_view(session, context.view_state) <= session.now();
     if (is_empty) {
@@ -310,8 +310,8 @@ void comparison_timelines(const Style& style, const RunContext& context, const T
         draw_timeline(style, context, source, {size.x, height_each - name_height}, state, actions);
         dim_common_part(style, context, comparison, {corner.x, y + name_height}, {size.x, height_each - name_height});
     };
-    draw_branch(comparison.current_name,
-                {context.session.position().branch, context.data.timeline, "###times", Picture::Stage}, corner.y);
+    draw_branch(comparison.current_name, {context.session.branch(), context.data.timeline, "###times", Picture::Stage},
+                corner.y);
     if (plan.count < 2) return;
     draw_branch(comparison.other_name,
                 {comparison.branch, context.data.comparison_timeline, "###times_beside", Picture::ComparisonStage},

@@ -142,7 +142,7 @@ TEST(LessonPlayer, user_branch_lacks_the_later_inputs_of_the_lesson) {
     p.lesson.proceed(p.session, kNoQuestions);
     p.lesson.apply(p.session, app::StepToNextEvent{});
     ASSERT_TRUE(p.lesson.taken_over());
-    EXPECT_FALSE(p.session.has_input_after(p.session.now()));
+    EXPECT_FALSE(p.session.has_later_inputs());
 }
 
 TEST(LessonPlayer, keeps_the_bookmarks_of_the_users_own_run) {

@@ -72,7 +72,7 @@ TEST_F(PlayingRun, keeps_a_comparison_between_events) {
     seek_to(session, 800 * kMs);
     seek_to(session, 500 * kMs);
     session.apply(app::ApplyInputs{sim::Kill{2}});
-    ASSERT_NE(session.position().branch, 0U);
+    ASSERT_NE(session.branch(), 0U);
     play([&] {
         session.advance_other_branch(0);
         app::ComparisonCache empty;

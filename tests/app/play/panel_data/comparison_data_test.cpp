@@ -68,12 +68,12 @@ TEST(Comparison, can_be_ended_on_either_branch) {
     for (const bool choose_other : {false, true}) {
         Interface ui;
         make_two_branches(ui);
-        const history::BranchId current = ui.session().position().branch;
+        const history::BranchId current = ui.session().branch();
         ui.type("=");
         const history::BranchId other = comparison_in(ui)->branch;
         ui.click(choose_other ? "go_on_there" : "go_on_here");
         EXPECT_EQ(comparison_in(ui), nullptr);
-        EXPECT_EQ(ui.session().position().branch, choose_other ? other : current);
+        EXPECT_EQ(ui.session().branch(), choose_other ? other : current);
     }
 }
 

@@ -180,9 +180,9 @@ TEST(EventList, lists_a_minor_event_of_the_current_time_below_the_last_row) {
         app::list_events(cache, session.history(),
                          {.now = session.now(), .language = "en", .expanded = expanded, .paused = true}, english());
     const app::ListedEvent& row = list.lines[list.current_line];
-    EXPECT_LT(row.at, session.now());
-    ASSERT_EQ(row.details.size(), 1U);
-    EXPECT_TRUE(row.details.front().ends_with("A accepts the heartbeat from C")) << row.details.front();
+    EXPECT_EQ(row.at, session.now());
+    EXPECT_EQ(row.sentences.at(0).title, "A accepts the heartbeat from C");
+    EXPECT_THAT(list.lines.at(list.current_line - 1).details, testing::IsEmpty()) << "the event is not about that row";
 }
 
 TEST(EventList, drops_the_events_of_a_replaced_branch) {

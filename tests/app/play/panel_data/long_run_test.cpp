@@ -82,8 +82,9 @@ TEST(LongRun, only_the_first_events_and_answers_of_a_resumed_node_are_shown) {
     const app::MomentText text =
         app::text_of_moment(run.history(0), kReturn, true, app_tests::languages().get("en").catalog);
     EXPECT_EQ(std::ranges::count(text.sentences, "E is resumed", &app::Sentence::title), 1);
-    ASSERT_LT(text.other_titles.size(), 100U);
-    EXPECT_THAT(text.other_titles.back(), testing::EndsWith(" more"));
+    const std::vector<std::string> other_titles = app::other_titles_of(text.sentences);
+    ASSERT_LT(other_titles.size(), 100U);
+    EXPECT_THAT(other_titles.back(), testing::EndsWith(" more"));
 
     const sim::World& world = run.at(kReturn + 1);
     ASSERT_GT(world.network.in_flight_count(), 2000U);

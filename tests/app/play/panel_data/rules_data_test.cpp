@@ -53,7 +53,7 @@ TEST(Rules, counts_match_a_full_recount_at_any_time_on_any_branch) {
             const auto node_filter = node == 0 ? std::nullopt : std::optional(static_cast<raft::NodeId>(node - 1));
             const app::RulesData data = app::rules_data(
                 session.history(), {.now = session.now(), .node = node_filter, .expanded = {}}, english());
-            const history::RuleUses expected = count_uses(session.run(), session.position());
+            const history::RuleUses expected = count_uses(session.run(), session.past().end);
             for (const raft::RuleInfo& rule : raft::kFigure2Rules) {
                 ASSERT_EQ(data.use(rule.rule), expected.use_of(rule.rule, node_filter))
                     << rule.id << " at " << session.now() << ", seed " << seed << ", step " << i;

@@ -80,7 +80,7 @@ TEST(DeletedBranch, is_deleted_with_its_descendants_and_restored_by_undo) {
     EXPECT_EQ(app_tests::inputs_of(session), current);
     EXPECT_EQ(session.now(), 400 * kMs) << "the current time is unchanged";
     session.apply(app::ShowBranch{2});
-    EXPECT_EQ(session.position().branch, 3U) << "a deleted branch cannot be shown";
+    EXPECT_EQ(session.branch(), 3U) << "a deleted branch cannot be shown";
     session.apply(app::Undo{});
     EXPECT_EQ(app::branch_tree(session, false).size(), 4U);
     session.apply(app::Redo{});
@@ -93,7 +93,7 @@ TEST(DeletedBranch, current_branch_is_replaced_by_its_parent) {
     Session session = four_branches();
     const auto current = app_tests::inputs_of(session);
     session.apply(app::DeleteBranch{3});
-    EXPECT_EQ(session.position().branch, 0U);
+    EXPECT_EQ(session.branch(), 0U);
     apply_at(session, 950, sim::Kill{4});
     session.apply(app::Undo{});
     session.apply(app::Undo{});
@@ -140,7 +140,7 @@ TEST(BranchTree, stays_consistent_under_random_inputs_switches_deletions_and_und
                     apply_at(session, random.between(100, 900),
                              random.chance(50) ? sim::Input(sim::Kill{node}) : sim::Heal{});
             }
-            const history::BranchId current = session.position().branch;
+            const history::BranchId current = session.branch();
             ASSERT_TRUE(session.run().has(current)) << "seed " << seed << ", step " << step;
             const auto tree = app::branch_tree(session, false);
             ASSERT_TRUE(tree.empty() || std::ranges::find(tree, current, &app::BranchRow::branch) != tree.end());
@@ -170,11 +170,11 @@ TEST(BranchStrip, appears_with_a_second_branch_and_switches_renames_and_deletes)
     ui.run_frames(2);
     ASSERT_NE(app_tests::window_of("###futures"), nullptr);
     ui.click("future_row0");
-    EXPECT_EQ(ui.session().position().branch, 0U);
+    EXPECT_EQ(ui.session().branch(), 0U);
     ui.key(ImGuiKey_F);
-    EXPECT_EQ(ui.session().position().branch, 1U);
+    EXPECT_EQ(ui.session().branch(), 1U);
     ui.key(ImGuiKey_F);
-    EXPECT_EQ(ui.session().position().branch, 0U);
+    EXPECT_EQ(ui.session().branch(), 0U);
 
     const render::Rect row = ui.rect_of("future_row1").value();
     ui.click_at(row.center(), ImGuiMouseButton_Right);
@@ -200,7 +200,7 @@ TEST(BranchStrip, appears_with_a_second_branch_and_switches_renames_and_deletes)
     ui.click_at(row.center(), ImGuiMouseButton_Right);
     ui.run_frames(20);
     ui.click("future_go_on");
-    EXPECT_EQ(ui.session().position().branch, 1U);
+    EXPECT_EQ(ui.session().branch(), 1U);
 
     ui.click_at(row.center(), ImGuiMouseButton_Right);
     ui.run_frames(20);
@@ -221,7 +221,7 @@ TEST(BranchStrip, shows_the_nearest_of_many_branches_and_counts_the_rest) {
             ui.program().apply(app::ApplyInputs{sim::Kill{static_cast<raft::NodeId>(i % 5)}});
         }
         ui.run_frames(2);
-        const history::BranchId current = ui.session().position().branch;
+        const history::BranchId current = ui.session().branch();
         EXPECT_TRUE(ui.exists("future_row" + std::to_string(current)));
         const ImGuiWindow& strip = *app_tests::window_of("###futures");
         for (const ImDrawVert& vertex : strip.DrawList->VtxBuffer) {
@@ -232,7 +232,7 @@ TEST(BranchStrip, shows_the_nearest_of_many_branches_and_counts_the_rest) {
         ui.click("more_futures");
         ui.run_frames(20);
         ui.click("any_future0");
-        EXPECT_EQ(ui.session().position().branch, 0U);
+        EXPECT_EQ(ui.session().branch(), 0U);
     }
 }
 

@@ -67,7 +67,7 @@ TEST_P(EventRows, have_the_same_stops_whether_later_events_are_known_or_not) {
     const auto steps = stop_times(unknown, app::StepToStop{true, {}});
     ASSERT_FALSE(steps.empty());
     EXPECT_EQ(stop_times(known, app::StepToStop{true, {}}), steps);
-    EXPECT_LE(unknown.run().known_until(unknown.position().branch), std::max(kScenarioEnd, unknown.now()))
+    EXPECT_LE(unknown.run().known_until(unknown.branch()), std::max(kScenarioEnd, unknown.now()))
         << "nothing after it is known";
 }
 

@@ -41,7 +41,7 @@ class LongResume : public testing::Test {
 
     // Plays the run with a plain cursor, which shares no backlog.
     void expect_same_as_plain_replay() {
-        const sim::InputSequence inputs = session.run().inputs(session.position().branch);
+        const sim::InputSequence inputs = session.run().inputs(session.branch());
         sim::Cursor cursor(session.run().config());
         for (const file::Checkpoint& checkpoint : session.scenario().checkpoints) {
             if (checkpoint.at > session.now()) break;
@@ -103,7 +103,7 @@ TEST_F(LongResume, works_in_the_past_and_in_manual_mode) {
     session.apply(app::GoTo{kWakeUp - sim::kSecond});
     act(sim::Resume{kSleeper});
     settle();
-    EXPECT_EQ(session.position().branch, 1U);
+    EXPECT_EQ(session.branch(), 1U);
     EXPECT_FALSE(sleeper().paused);
     expect_same_as_plain_replay();
     session.apply(app::Undo{});

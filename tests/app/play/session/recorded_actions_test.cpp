@@ -28,7 +28,7 @@ std::vector<std::size_t> counts_after_each_undo(Session& session) {
     std::vector<std::size_t> counts;
     while (session.undo_history().can_undo()) {
         session.apply(app::Undo{});
-        counts.push_back(session.run().inputs(session.position().branch).size());
+        counts.push_back(session.run().inputs(session.branch()).size());
     }
     return counts;
 }

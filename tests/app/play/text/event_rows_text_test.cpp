@@ -32,7 +32,7 @@ std::vector<std::string> lines_of_rows(const std::string& keys, const std::strin
         }
         for (const app::Sentence& sentence : text.sentences)
             lines.push_back(sentence.title);
-        lines.insert(lines.end(), text.other_titles.begin(), text.other_titles.end());
+        std::ranges::copy(app::other_titles_of(text.sentences), std::back_inserter(lines));
     }
     return lines;
 }

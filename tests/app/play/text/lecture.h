@@ -44,8 +44,8 @@ class Lecture {
         session_.apply(action);
         while (!session_.settled())
             session_.tick(0);
-        return captions_.emplace_back(track_.update({.run = session_.run(),
-                                                     .branch = session_.position().branch,
+        return captions_.emplace_back(track_.update({.run = session_.past().run,
+                                                     .branch = session_.past().end.branch,
                                                      .world = world(),
                                                      .playback = app::CaptionTrack::Playback::Paused},
                                                     catalog_));

@@ -245,4 +245,43 @@ TEST(Stories, a_candidate_that_comes_too_late_is_told_why_it_is_refused) {
     EXPECT_EQ(refusal.note, "They have already voted in term 1.");
 }
 
+// Returns the texts of all steps of a scenario in which every message takes equally long.
+std::string transcript_with_equal_latency(const std::string& keys) {
+    const std::string text =
+        R"({"raftarium": 9, "nodes": 5, "seed": 1, "timing": {"latency_ms": [10, 10]}, )" + keys + "}";
+    Lecture lecture(std::get<file::Scenario>(file::read_scenario(text)), app_tests::languages().get("en").catalog);
+    lecture.step_until_quiet();
+    return text_of_transcript(lecture.take_transcript());
+}
+
+TEST(Stories, a_phase_with_two_outcomes_tells_both) {
+    const std::string disks = R"("disks": {"A": {"term": 1, "log": [1]}, "B": {"term": 1, "log": [1, 1]}},
+                                 "inputs": [{"at": 1, "do": "timeout", "node": "A"}])";
+    const std::string election = transcript_with_equal_latency(disks);
+    EXPECT_THAT(election,
+                testing::HasSubstr("C, D and E vote for A; B refuses.\n    A’s log is less up to date than its own."));
+    EXPECT_THAT(election, testing::HasSubstr("B accepts A’s heartbeat; C, D and E reject A’s AppendEntries."));
+    EXPECT_THAT(
+        transcript_with_equal_latency(disks + R"(, "additions": ["stand_only_with_pre_votes"])"),
+        testing::HasSubstr("C, D and E would vote for A; B would not.\n    A’s log is less up to date than its own."));
+}
+
+TEST(Stories, a_committed_configuration_says_who_has_joined_or_left) {
+    const std::string transcript =
+        transcript_with_equal_latency(R"("members": "ABC", "inputs": [{"at": 1, "do": "timeout", "node": "A"},
+            {"at": 100, "do": "request", "client": 1, "to": "A", "op": "SET 1"}, {"at": 200, "do": "members", "members": "ABDE", "one_at_a_time": false}])");
+    EXPECT_THAT(transcript, testing::HasSubstr(": D and E are joining, and C is leaving."));
+    EXPECT_THAT(transcript, testing::HasSubstr(": D and E have joined, and C has left."));
+}
+
+TEST(Stories, healing_says_that_messages_in_the_cut_stay_lost) {
+    Lecture lecture = lecture_with_seed(1);
+    lecture.step_until_quiet();
+    const raft::NodeId leader = lecture.leader();
+    lecture.act({sim::Isolate{leader}});
+    lecture.act({sim::FireTimer{node_after(leader)}});
+    EXPECT_EQ(lecture.act({sim::Heal{}}).note,
+              "What was sent to C while the link was cut is lost, and will not arrive.");
+}
+
 } // namespace

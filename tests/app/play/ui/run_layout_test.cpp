@@ -72,7 +72,7 @@ class RunLayout : public testing::Test {
                                         .size = size,
                                         .top_bar_height = kTopBarHeight};
         app::PanelData data = app::panel_data(data_cache_, session, view_state, {}, english(), "en");
-        data.message_card = data_cache_.message.update(session.run(), session.position().branch, session.world(),
+        data.message_card = data_cache_.message.update(session.run(), session.branch(), session.world(),
                                                        view_state.open_message(), english());
         data.message = data_cache_.message.journey();
         const app::LessonPlayer* player = lesson ? &*lesson : nullptr;

@@ -3,6 +3,7 @@
 
 #include "app/play/commands/cluster_commands.h"
 #include "app/play/commands/command_table.h"
+#include "app/play/commands/step_commands.h"
 #include "app/play/text/cluster_text.h"
 #include "app/play/text/event_list_text.h"
 #include "app/play/text/unusual_settings_text.h"
@@ -472,6 +473,12 @@ void check_commands(Moment& moment) {
             if ((command.traits & app::ChangesCluster) == 0) break;
         }
     }
+    if (moment.now() > 0) return;
+    // The moment's session is after the actions of time 0.
+    app::Session start({.config = moment.run().config, .inputs = moment.run().inputs});
+    start.apply(app::GoToStart{});
+    const app::Outcome back = app::previous_event({start, start.world(), view_state, app::Overlays{}});
+    check(moment, app::text_of(back.why_not.value(), Moment::catalog()), {});
 }
 
 // A heading is checked at the beginning and at the end of its period.

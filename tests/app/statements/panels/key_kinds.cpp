@@ -6,8 +6,8 @@ namespace {
 
 // The groups that are mostly statements are listed key by key, so that a new key in them needs a decision.
 void add_labels(Registry& registry) {
-    registry.labels({"card.*", "cluster.*", "file.*", "film.*", "language.*", "menu.*", "steps.*", "until.*", "panel.*",
-                     "picture.time"});
+    registry.labels({"card.*", "cluster.*", "file.*", "film.*", "slides.*", "language.*", "menu.*", "steps.*",
+                     "until.*", "panel.*", "picture.time"});
     registry.general_texts({"point.*"});
     registry.labels({"lecture.*", "place.*", "topic.*", "section.*", "kind.*", "course.*", "teach.*", "palette.*",
                      "practice_exam.*", "idea.*", "save_lesson.*", "storage.*", "web_page.*"});

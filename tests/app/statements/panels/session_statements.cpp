@@ -376,7 +376,7 @@ void check_changed_past(Moment& moment) {
     apply_and_settle(session, app::GoTo{at});
     if (const auto notice = apply_and_settle(session, app::ApplyInputs{sim::Kill{0}}))
         check(moment, app::text_of(*notice, Moment::catalog()), {.from = at});
-    const history::BranchId branch = session.position().branch;
+    const history::BranchId branch = session.branch();
     if (branch == 0) return;
     check_branch_name(moment, session.run(), branch, {.from = session.run().inputs(branch).back().at});
     apply_and_settle(session, app::GoTo{moment.now()});

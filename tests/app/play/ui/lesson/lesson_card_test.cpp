@@ -382,7 +382,7 @@ TEST(LessonWindow, cluster_can_be_explored_after_the_last_step) {
     const sim::Time at = ui.session().now();
     ui.click("lesson_explore");
     EXPECT_EQ(ui.lesson(), nullptr);
-    EXPECT_EQ(sim::digest(history::replay(ui.session().run(), {ui.session().position().branch, at}).world()), digest);
+    EXPECT_EQ(sim::digest(history::replay(ui.session().run(), {ui.session().branch(), at}).world()), digest);
     EXPECT_TRUE(ui.exists("send"));
     EXPECT_TRUE(ui.exists("times"));
 }

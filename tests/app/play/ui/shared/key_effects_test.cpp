@@ -129,7 +129,7 @@ std::vector<KeyEffect> run_effects() {
         {{"X"}, {}, opens(app::PlayDialog::BreakIt)},
         {{"Ctrl Z"}, {"2", "K"}, [](Interface& ui) { return second_node(ui).up; }},
         {{"Ctrl Y", "Ctrl Shift Z"}, {"2", "K", "Ctrl Z"}, [](Interface& ui) { return !second_node(ui).up; }},
-        {{"F"}, fork, [](Interface& ui) { return ui.session().position().branch == 0; }},
+        {{"F"}, fork, [](Interface& ui) { return ui.session().branch() == 0; }},
         {{"="}, fork, [](Interface& ui) { return ui.data().comparison != nullptr; }},
         {{"Ctrl O"}, {}, opens(app::Dialog::Open)},
         {{"Ctrl S", "Ctrl Shift S"}, {}, opens(app::Dialog::Save)},

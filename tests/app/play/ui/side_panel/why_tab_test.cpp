@@ -73,7 +73,7 @@ TEST(Why, what_if_result_can_be_shown_as_a_branch) {
     EXPECT_EQ(ui.session().now(), reached) << "playback stops when the claim holds";
     EXPECT_GE(ui.world().servers[1].node.commit_index, 3U);
     ui.key(ImGuiKey_Z, ImGuiMod_Ctrl);
-    EXPECT_EQ(ui.session().position().branch, 0U);
+    EXPECT_EQ(ui.session().branch(), 0U);
 }
 
 TEST(Why, goes_back_from_a_leader_to_the_timer_that_began_its_election) {

@@ -1,0 +1,108 @@
+#include "app/play/files/slides.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <utility>
+
+#include "app/play/panel_data/caption_track.h"
+#include "app/system/file_system.h"
+
+namespace app {
+
+Slides::Slides(std::string title, history::Run run, sim::Range range, sim::Time end_of_run)
+    : subject_(PictureSubject{.name = std::move(title), .run = std::move(run), .focus = {}, .narration = {}}),
+      range_(range),
+      has_conclusion_(range.max == end_of_run) {}
+
+Slides::Slides(lesson::CompiledLesson lesson, std::size_t first, std::size_t end)
+    : lesson_(std::move(lesson)), first_step_(first) {
+    for (std::size_t step = first; step < end; ++step)
+        positions_.emplace_back(lesson_->steps[step].end);
+}
+
+Slides::Status Slides::prepare(std::uint64_t max_events) {
+    if (lesson_) return size() > kMaxSlides ? Status::TooMany : Status::Ready;
+    history::Run& run = subject_->run;
+    // A stop is final only when a little more than its time is known.
+    const sim::Time gap = history::max_gap_in_stop(run.history(0).newest_world().config);
+    const bool is_known = run.play_towards({0, std::min(range_.max + gap, sim::kLatest)}, max_events);
+    const sim::Time final_until = is_known ? range_.max : std::min(range_.max, run.known_until(0) - gap);
+
+    const history::Stops& stops = run.history(0).stops();
+    positions_.clear();
+    std::optional<sim::Position> next = range_.min == 0 ? sim::kStartOfRun : stops.after(range_.min - 1);
+    for (; next && next->at <= final_until; next = stops.after(*next)) {
+        if (size() == kMaxSlides) return Status::TooMany;
+        positions_.push_back(stops.action_after(*next) != 0 ? *next : next->at);
+    }
+    if (!is_known) return run.full() ? Status::RunIsFull : Status::Playing;
+    const bool is_timed = run.history(0).newest_world().config.time_mode == sim::TimeMode::Timed;
+    if (has_conclusion_ && is_timed && (positions_.empty() || positions_.back().at < range_.max))
+        positions_.emplace_back(range_.max);
+    return size() > kMaxSlides ? Status::TooMany : Status::Ready;
+}
+
+PictureSubject& Slides::subject_of(std::size_t index, const std::string& language) {
+    if (lesson_) return current_.emplace(step_subject(*lesson_, first_step_ + index, language));
+    const sim::Position position = positions_[index];
+    subject_->at = position.at;
+    if (position.actions == sim::kAllActions) return *subject_;
+    return current_.emplace(PictureSubject{.name = subject_->name,
+                                           .run = subject_->run.until(0, position),
+                                           .at = position.at,
+                                           .focus = {},
+                                           .narration = {}});
+}
+
+Caption Slides::caption_of(PictureSubject& subject, const render::Catalog& named_catalog) const {
+    if (lesson_) return {.text = subject.narration};
+    const sim::World& world = subject.run.at(subject.at);
+    return CaptionTrack().update({.run = subject.run, .world = world, .playback = CaptionTrack::Playback::Paused},
+                                 named_catalog);
+}
+
+Slide Slides::slide(std::size_t index, const render::Catalog& catalog, const std::string& language) {
+    PictureSubject& subject = subject_of(index, language);
+    return {positions_[index], caption_of(subject, catalog.with_names(subject.run.config().names))};
+}
+
+std::vector<render::Scene> Slides::picture(std::size_t index, const render::Catalog& catalog,
+                                           const PictureStyle& style) {
+    PictureSubject& subject = subject_of(index, style.language);
+    const render::Catalog named = catalog.with_names(subject.run.config().names);
+    const Caption caption = caption_of(subject, named);
+    render::View view = view_of(style, named, subject.speed);
+    view.motion = render::Motion{render::Pause::settled_at(subject.at)};
+    return picture_of(subject, subject.run.at(subject.at), view, style, lesson_ ? nullptr : &caption);
+}
+
+SlideFiles::SlideFiles(std::string folder, std::string extension)
+    : folder_(std::move(folder)),
+      extension_(std::move(extension)),
+      archive_(folder_.empty() ? std::make_unique<ZipWriter>() : nullptr) {}
+
+std::string SlideFiles::name_of(std::size_t index) const {
+    return fmt::format("{:03}{}", index + 1, extension_);
+}
+
+std::optional<file::Problem> SlideFiles::add(std::size_t index, std::string_view bytes) {
+    if (archive_) {
+        archive_->add(name_of(index), bytes);
+        return std::nullopt;
+    }
+    std::error_code error;
+    std::filesystem::create_directories(folder_, error);
+    if (error) return file::Problem{folder_, error.message() + ", expected a folder that can be created"};
+    const std::string path = (std::filesystem::path(folder_) / name_of(index)).string();
+    if (const auto problem = write_whole_file(path, bytes)) return file::Problem{path, problem->message};
+    return std::nullopt;
+}
+
+bool SlideFiles::has_file_after(std::size_t count) const {
+    std::error_code error;
+    return !archive_ && std::filesystem::exists(std::filesystem::path(folder_) / name_of(count), error);
+}
+
+} // namespace app
