@@ -20,15 +20,19 @@ struct Reaction {
     Cause cause;
     bool needs_reason;     // it is a refusal, or a decision about a commit
     raft::NodeSet senders; // of the messages
+    raft::NodeSet receivers;
 };
 
 std::optional<Reaction> reaction_of(history::Stops::Contents contents, const history::History& history) {
     const Record& record = history.event(contents.events.back()).record;
     const auto reaction = [&](Reaction::Cause cause, bool needs_reason) {
         raft::NodeSet senders;
-        for (const std::uint64_t number : contents.events)
+        raft::NodeSet receivers;
+        for (const std::uint64_t number : contents.events) {
             senders.insert(history.event(number).record.peer);
-        return Reaction{std::move(contents), cause, needs_reason, senders};
+            receivers.insert(history.event(number).record.node);
+        }
+        return Reaction{std::move(contents), cause, needs_reason, senders, receivers};
     };
     switch (contents.kind) {
         case StopKind::Votes: return reaction(Reaction::Cause::VoteRequest, false);
@@ -48,6 +52,12 @@ std::optional<Reaction> reaction_of(history::Stops::Contents contents, const his
     return std::nullopt;
 }
 
+// Returns whether one node has decided the same question twice. The later decision then outdates the earlier one.
+bool decide_same_question(const Reaction& a, const Reaction& b) {
+    const bool are_about_commit = a.cause == Reaction::Cause::ReplyToEntries && a.needs_reason && b.needs_reason;
+    return a.receivers.without(b.receivers) != a.receivers && (are_about_commit || a.senders == b.senders);
+}
+
 // Returns the stop's own reaction and another one to the same kind of message; one that needs a reason comes
 // last. Of several others, it prefers one with the opposite outcome.
 std::optional<std::pair<Reaction, Reaction>> two_outcomes(const history::Stops::Contents& stop, sim::Time at,
@@ -58,6 +68,7 @@ std::optional<std::pair<Reaction, Reaction>> two_outcomes(const history::Stops::
     for (history::Stops::Contents& contents : history.stops().topics_at(at)) {
         std::optional<Reaction> other = reaction_of(std::move(contents), history);
         if (!other || other->cause != main->cause || other->contents.events == stop.events) continue;
+        if (decide_same_question(*main, *other)) continue;
         if (other->needs_reason != main->needs_reason) {
             return main->needs_reason ? std::pair(*other, *main) : std::pair(*main, *other);
         }
@@ -98,6 +109,14 @@ Caption caption_of_phase(const history::Stops::Contents& stop, const history::Hi
     const auto outcomes = two_outcomes(stop, history.event(stop.events.back()).record.at, history);
     if (!outcomes) return write(stop);
     const auto& [first, second] = *outcomes;
+    if (first.contents.kind == second.contents.kind && first.needs_reason && first.senders == second.senders) {
+        // These are refusals that differ only in their reasons.
+        history::Stops::Contents both = second.contents;
+        both.events.insert(both.events.end(), first.contents.events.begin(), first.contents.events.end());
+        Caption caption = write(both);
+        caption.note.clear();
+        return caption;
+    }
     return caption_of_two_outcomes(first, second, write(first.contents), write(second.contents), catalog);
 }
 

@@ -266,6 +266,24 @@ TEST(Stories, a_phase_with_two_outcomes_tells_both) {
         testing::HasSubstr("C, D and E would vote for A; B would not.\n    A’s log is less up to date than its own."));
 }
 
+TEST(Stories, two_outcomes_neither_repeat_nor_contradict_each_other) {
+    const std::string twice = R"({"at": 20, "do": "timeout", "node": "E"}, {"at": 20, "do": "timeout", "node": "E"})";
+    EXPECT_THAT(transcript_with_equal_latency(R"("inputs": [)" + twice + "]"),
+                testing::Not(testing::HasSubstr("E; A")));
+    EXPECT_THAT(transcript_with_equal_latency(R"("disks": {"B": {"term": 1, "log": [1]}},
+                                                 "inputs": [{"at": 0, "do": "kill", "node": "D"},
+                                                            {"at": 0, "do": "kill", "node": "E"},
+                                                            {"at": 1, "do": "timeout", "node": "A"},
+                                                            {"at": 5, "do": "timeout", "node": "C"},
+                                                            {"at": 6, "do": "timeout", "node": "C"}])"),
+                testing::HasSubstr("B and C refuse to vote for A.\n"));
+    EXPECT_THAT(transcript_with_equal_latency(R"("inputs": [{"at": 200, "do": "timeout", "node": "B"},
+                                                  {"at": 220, "do": "members", "members": "ACDE", "one_at_a_time": false},
+                                                  {"at": 220, "do": "hand_over", "to": "C"},
+                                                  {"at": 270, "do": "members", "members": "ABDE", "one_at_a_time": false}])"),
+                testing::Not(testing::HasSubstr("; C cannot")));
+}
+
 TEST(Stories, a_committed_configuration_says_who_has_joined_or_left) {
     const std::string transcript =
         transcript_with_equal_latency(R"("members": "ABC", "inputs": [{"at": 1, "do": "timeout", "node": "A"},
