@@ -82,11 +82,13 @@ bool RunScreen::show_next_step(Actions& consequences) {
                              .view_state = view_state_,
                              .overlays = overlays_,
                              .message = data_.message};
-    if (exchange_goes_on(state) || has_stop_before_end()) {
+    // A message that waits at a paused node would never let the item end.
+    const bool follows_exchange = exchange_goes_on(state) && state.message->ended_at != sim::kNever;
+    if (follows_exchange || has_stop_before_end()) {
         append(consequences, next_event(state));
         return true;
     }
-    if (ends_with_conclusion() && session.now() < end_in_lecture()) {
+    if (is_before_conclusion()) {
         consequences = {OpenMessage{}, StepTo{end_in_lecture()}};
         return true;
     }
@@ -100,6 +102,10 @@ bool RunScreen::show_next_step(Actions& consequences) {
 bool RunScreen::ends_with_conclusion() const {
     const bool is_timed = document_.session().world().config.time_mode == sim::TimeMode::Timed;
     return lecture() != nullptr && item_ == nullptr && is_timed && !has_left_prepared_run();
+}
+
+bool RunScreen::is_before_conclusion() const {
+    return ends_with_conclusion() && document_.session().now() < end_in_lecture();
 }
 
 bool RunScreen::has_left_prepared_run() const {

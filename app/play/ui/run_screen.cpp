@@ -511,7 +511,7 @@ void RunScreen::handle(const SessionAction& action) {
     const bool may_change_run =
         std::holds_alternative<ApplyInputs>(action) || std::holds_alternative<ShowVariation>(action);
     if (may_change_run && lecture() != nullptr && !has_left_prepared_run())
-        has_prepared_steps_left_ = has_stop_before_end();
+        has_prepared_steps_left_ = has_stop_before_end() || is_before_conclusion();
     std::optional<Notice> notice = document_.apply(action);
     // A lecture has a button of its own that leads back.
     if (notice && has_left_prepared_run() && notice->about<OfferedBranch>() != nullptr) notice.reset();

@@ -86,6 +86,7 @@ class RunScreen final : public Screen, public ShowsRun, public Animated, public 
     sim::Time end_in_lecture() const;
     bool has_stop_before_end() const;
     bool ends_with_conclusion() const;
+    bool is_before_conclusion() const;
     bool has_left_prepared_run() const;
     const Caption& caption_in_lecture(const Caption& caption);
     bool frozen() const;

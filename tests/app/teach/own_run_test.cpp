@@ -82,6 +82,19 @@ TEST(OwnRun, the_clicker_follows_the_exchange_of_an_open_message_and_then_closes
     EXPECT_EQ(ui.world().servers[2].node.log, ui.world().servers[0].node.log);
 }
 
+TEST(OwnRun, ends_although_an_open_message_waits_at_a_paused_node) {
+    Interface ui(lecture_hall("place=teach"));
+    start_lecture_of_repair(ui);
+    while (!sim::current_leader(ui.world()))
+        click_remote(ui, ImGuiKey_PageDown);
+    const sim::InFlight sent = **ui.world().network.in_flight().begin();
+    ui.apply(app::ApplyInputs{sim::Pause{sent.message.to}});
+    ui.apply(app::OpenMessage{sent.id});
+    for (int press = 0; press < 80 && item_index(ui) == 0; ++press)
+        click_remote(ui, ImGuiKey_PageDown);
+    EXPECT_EQ(item_index(ui), 1U);
+}
+
 TEST(OwnRun, its_request_box_waits_until_the_pointer_moves) {
     Interface ui(lecture_hall("place=teach"));
     start_lecture_of_repair(ui);
