@@ -144,9 +144,11 @@ void Page::announce_focus() {
     const bool control_changed =
         (current.control != focus_.control || current.group != focus_.group) && !current.control.empty();
     const bool started_typing = current.typing && !focus_.typing;
+    // Typing ends a frame after Tab has left a field, which must not erase the name of the next control.
+    const bool stopped_typing_on_control = !current.typing && focus_.typing && !current.control.empty();
     if (started_typing) {
         script::announce_focus(std::string(catalog.get("spoken.types")));
-    } else if (control_changed) {
+    } else if (control_changed || stopped_typing_on_control) {
         const bool enters_group = !current.group.empty() && current.group != focus_.group;
         script::announce_focus(enters_group ? current.control + ", " + current.group : current.control);
     } else {
