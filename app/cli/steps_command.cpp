@@ -161,7 +161,9 @@ int list_steps(const StepsOptions& options, const PngPainter& paint_png) {
                                 fmt::format("are more than {0}, expected at most {0}: choose a part with {1}",
                                             kMaxSlides, lesson != nullptr ? "--beats" : "--from and --to"));
     }
-    if (!options.out.empty()) {
+    if (slides.size() == 0) {
+        report_notes(options.file, std::array{std::string("there is no step between --from and --to")});
+    } else if (!options.out.empty()) {
         if (const int code = write_pictures(slides, options, catalog, paint_png); code != kExitSuccess) return code;
     }
     const int code = print(listing_of(slides, options, catalog), kExitSuccess);

@@ -24,6 +24,9 @@ expect 0 steps run.json --out slides/new --format svg --to 21
 has .err "006.svg was there before"
 expect 0 steps run.json --out slides.zip --format svg
 python3 -c 'import zipfile; assert b"<svg" in zipfile.ZipFile("slides.zip").read("005.svg")' || fail "the archive differs"
+expect 0 steps run.json --from 2 --to 3 --out empty.zip --format svg
+has .err "there is no step between --from and --to"
+[ ! -e empty.zip ] || fail "an archive without pictures was written"
 
 lesson=$source/assets/lessons/vote-refused.json
 expect 0 steps "$lesson" --beats 2-3 --out lesson --format svg
