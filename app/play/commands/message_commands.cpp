@@ -62,7 +62,7 @@ CardButton main_card_button(const CommandState& state) {
     }
     // The next card begins in flight too, even if the run has already passed its landing.
     const history::MessageJourney::Next& next = *journey.next;
-    const sim::Time at = network.find(next.id) != nullptr ? state.session.now() : next.sent;
+    const sim::Position at = network.find(next.id) != nullptr ? state.session.position() : next.sent;
     return {next.is_reply ? "opened.open_reply" : "opened.open_request",
             {StepTo{at}, Select{render::MessageTarget{next.id}},
              OpenMessage{.message = next.id, .continues_exchange = true}}};

@@ -322,6 +322,7 @@ std::optional<FileProblem> Autosave::close(const Session& session) {
     file::Scenario scenario = session.scenario();
     scenario.until = session.now();
     scenario.now_actions = session.position().actions;
+    inputs_identity_ = {}; // the next save must not append, which would keep that count
     return write(scenario);
 }
 

@@ -111,7 +111,7 @@ const Comparison& compare_in_lesson(ComparisonCache& cache, const Session& sessi
                             .caught_up = true,
                             .version = lesson.step(),
                             .language = std::string(language)};
-    return cache.get(key, other, {0, session.now()}, [&](const sim::World& world) {
+    return cache.get(key, other, {0, session.position()}, [&](const sim::World& world) {
         const lesson::CompiledLesson& compiled = lesson.lesson();
         return Comparison{
             .current_name = localized_text(compiled.chapter_of(lesson.step()).title, language),

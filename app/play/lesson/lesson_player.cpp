@@ -30,6 +30,11 @@ std::size_t lesson_input_count(const history::Run& run, history::BranchId branch
     for (auto parent = run.branch(branch).parent; parent && *parent != kLessonBranch;
          parent = run.branch(*parent).parent)
         shared = std::min(shared, run.branch(*parent).inherited);
+    // A branch that begins between two actions of one time has its own copy of the earlier ones.
+    const sim::InputSequence inputs = run.inputs(branch);
+    const sim::InputSequence of_lesson = run.inputs(kLessonBranch);
+    while (shared < std::min(inputs.size(), of_lesson.size()) && inputs[shared] == of_lesson[shared])
+        ++shared;
     return shared;
 }
 

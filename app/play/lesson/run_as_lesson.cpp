@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
+#include <utility>
 
 #include "app/framework/text/short_text.h"
 #include "raft/core/join.h"
@@ -20,45 +21,35 @@ namespace {
 
 using file::Json;
 
-bool have_same_nodes(const sim::World& a, const sim::World& b) {
-    return std::ranges::equal(a.servers, b.servers, [](const sim::Server& first, const sim::Server& second) {
-        return first.up == second.up && first.node == second.node;
-    });
-}
-
-// A step of a lesson ends with all inputs of its last time. So the actions that follow a bookmark at its own time are
-// put a microsecond later. That changes their random draws, and is not done if a later bookmark would show other nodes.
-std::vector<sim::TimedInput> inputs_apart_from_bookmarks(const file::Scenario& scenario,
-                                                         const std::vector<sim::Bookmark>& bookmarks) {
-    std::vector<sim::TimedInput> inputs = file::current_inputs(scenario);
-    history::Run original(scenario.config, inputs);
-    for (auto bookmark = bookmarks.begin(); bookmark != bookmarks.end(); ++bookmark) {
-        if (bookmark->actions == sim::kAllActions) continue;
-        original.at(bookmarks.back().at);
-        std::vector<sim::TimedInput> delayed = inputs;
-        const std::size_t end = original.inputs(0).count_until(bookmark->at);
-        for (std::size_t i = original.inputs_applied_at(0, bookmark->position()); i < end; ++i)
-            ++delayed[i].at;
-        history::Run changed(scenario.config, delayed);
-        const auto shows_the_same = [&](const sim::Bookmark& later) {
-            return have_same_nodes(original.at(later.at), changed.at(later.at));
-        };
-        if (std::all_of(std::next(bookmark), bookmarks.end(), shows_the_same)) inputs = std::move(delayed);
-    }
-    return inputs;
-}
-
-// A lesson reports an input without an effect as an error, so these are left out.
-std::vector<sim::TimedInput> effective_inputs(const sim::Config& config, const std::vector<sim::TimedInput>& inputs,
-                                              sim::Time until) {
+// Returns the inputs that have happened at each bookmark. A lesson reports an input without an effect as an error, so
+// these are left out.
+std::vector<std::vector<sim::TimedInput>> inputs_at_bookmarks(const file::Scenario& scenario,
+                                                              const std::vector<sim::Bookmark>& bookmarks) {
+    history::Run run(scenario.config, file::current_inputs(scenario));
+    const sim::InputSequence inputs = run.inputs(0);
+    std::vector<std::vector<sim::TimedInput>> result;
     std::vector<sim::TimedInput> effective;
-    sim::Cursor cursor(config);
-    for (std::size_t next = 0; next < inputs.size() && inputs[next].at <= until; ++next) {
-        cursor.play(sim::InputSequence(inputs).first(next), inputs[next].at);
-        if (sim::has_effect(cursor.world(), inputs[next].input)) effective.push_back(inputs[next]);
-        cursor.apply_next(inputs[next]);
+    sim::Cursor cursor(scenario.config);
+    for (const sim::Bookmark& bookmark : bookmarks) {
+        std::size_t end = inputs.count_until(bookmark.at);
+        // The step after such a bookmark needs a world of its own, which cannot begin later than this.
+        if (bookmark.actions != sim::kAllActions && bookmark.at <= lesson::kMaxStepDuration) {
+            run.at(bookmark.at);
+            end = run.inputs_applied_at(0, bookmark.position());
+        }
+        for (std::size_t next = cursor.inputs_applied(); next < end; ++next) {
+            cursor.play(inputs.first(next), inputs[next].at);
+            if (sim::has_effect(cursor.world(), inputs[next].input)) effective.push_back(inputs[next]);
+            cursor.apply_next(inputs[next]);
+        }
+        result.push_back(effective);
     }
-    return effective;
+    return result;
+}
+
+Json world_at(const sim::Config& config, const std::vector<sim::TimedInput>& inputs, sim::Time at) {
+    return lesson_world_json(
+        {.config = config, .inputs = sim::InputSequence(inputs).until(at).to_vector(), .until = at});
 }
 
 // The lesson skips a long wait before the first thing that the teacher has done.
@@ -68,11 +59,12 @@ sim::Time lesson_start(sim::Time first_bookmark, const std::vector<sim::TimedInp
     return std::clamp<sim::Time>(first - kLeadIn, 0, lesson::kMaxStepDuration);
 }
 
-// Writes a step that plays from just after `part.min` up to and including `part.max`.
-std::string write_step_of_run(const sim::Bookmark& bookmark, sim::Range part,
+// Writes a step that plays from just after `part.min` up to and including `part.max`. `world` may be null.
+std::string write_step_of_run(const sim::Bookmark& bookmark, sim::Range part, const Json& world,
                               const std::vector<sim::TimedInput>& inputs, int nodes) {
     constexpr std::int64_t kMaxSecondsOnScreen = 15;
     std::vector<std::string> members{"\"text\": " + file::in_quotes(bookmark.name)};
+    if (!world.is_null()) members.push_back("\"world\": " + file::one_line(world));
     std::vector<std::string> input_lines;
     for (const sim::TimedInput& input : inputs) {
         if (input.at <= part.min || input.at > part.max) continue;
@@ -104,20 +96,23 @@ bool has_named_bookmark(const std::vector<sim::Bookmark>& bookmarks) {
 std::string write_run_as_lesson(const file::Scenario& run, const std::string& title, const std::string& language) {
     std::vector<sim::Bookmark> bookmarks = run.bookmarks;
     std::erase_if(bookmarks, [](const sim::Bookmark& bookmark) { return step_text_of(bookmark).empty(); });
-    const std::vector<sim::TimedInput> inputs =
-        effective_inputs(run.config, inputs_apart_from_bookmarks(run, bookmarks), bookmarks.back().at);
-    sim::Time now = lesson_start(bookmarks.front().at, inputs);
-    const Json world = lesson_world_json(
-        {.config = run.config, .inputs = sim::InputSequence(inputs).until(now).to_vector(), .until = now});
+    const std::vector<std::vector<sim::TimedInput>> inputs = inputs_at_bookmarks(run, bookmarks);
+    sim::Time now = lesson_start(bookmarks.front().at, inputs.front());
+    const Json world = world_at(run.config, inputs.front(), now);
 
     std::vector<std::string> steps;
-    for (const sim::Bookmark& bookmark : bookmarks) {
+    for (std::size_t i = 0; i < bookmarks.size(); ++i) {
+        // A step's inputs come after its start. So if the last step has ended before an action of the same time, this
+        // one starts from a world that includes the action.
+        const bool starts_with_action = i > 0 && sim::InputSequence(inputs[i]).count_until(now) > inputs[i - 1].size();
+        Json own_world = starts_with_action ? world_at(run.config, inputs[i], now) : Json();
         // A part that is too long for one step takes several with the same text.
         do {
-            const sim::Time end = std::min(bookmark.at, now + lesson::kMaxStepDuration);
-            steps.push_back(write_step_of_run(bookmark, {now, end}, inputs, run.config.options.nodes));
+            const sim::Time end = std::min(bookmarks[i].at, now + lesson::kMaxStepDuration);
+            steps.push_back(write_step_of_run(bookmarks[i], {now, end}, std::exchange(own_world, Json()), inputs[i],
+                                              run.config.options.nodes));
             now = end;
-        } while (now < bookmark.at);
+        } while (now < bookmarks[i].at);
     }
     // The layout is that of a hand-written lesson, with one input on each line.
     constexpr std::string_view kLayout = R"({{

@@ -126,18 +126,22 @@ Comparison comparison_of(const Session& session, history::BranchId other, const 
 
 } // namespace
 
-const Comparison& ComparisonCache::get(const ComparisonKey& key, const history::Run& run, history::BranchTime position,
+const Comparison& ComparisonCache::get(const ComparisonKey& key, const history::Run& run, BranchPosition target,
                                        const std::function<Comparison(const sim::World&)>& compute) {
     const std::pair source(key.other, key.version);
-    const sim::Time keyframe = run.history(position.branch).keyframe_at_or_before(position.at).start.now();
-    // Playing on is cheaper than a replay if the cursor is between the last keyframe and the wanted time.
-    const bool is_on_same_branch = cursor_ && cursor_source_ == source;
-    if (is_on_same_branch && keyframe <= cursor_->now() && cursor_->now() <= position.at) {
-        cursor_->play(run.inputs(position.branch), position.at);
-    } else {
-        cursor_ = history::replay(run, position);
+    const history::BranchTime time{target.branch, target.position.at};
+    const sim::InputSequence inputs =
+        run.inputs(target.branch).first(run.inputs_applied_at(target.branch, target.position));
+    const sim::Time keyframe = run.history(time.branch).keyframe_at_or_before(time.at).start.now();
+    // Playing on is cheaper than a replay if the cursor is between the last keyframe and the wanted position.
+    const bool can_play_on = cursor_ && cursor_source_ == source && keyframe <= cursor_->now() &&
+                             cursor_->now() <= time.at && cursor_->inputs_applied() <= inputs.size();
+    if (!can_play_on) {
+        const bool is_between_actions = target.position.actions != sim::kAllActions;
+        cursor_ = is_between_actions ? history::replay_before(run, time) : history::replay(run, time);
         cursor_source_ = source;
     }
+    cursor_->play(inputs, time.at);
     const sim::World& world = cursor_->world();
     comparison_.get({key, version_of(world)}, [&] { return compute(world); });
     comparison_.value().world.now = world.now; // time passes between events too
@@ -154,7 +158,7 @@ const Comparison& compare(ComparisonCache& cache, const Session& session, histor
                             .caught_up = caught_up,
                             .version = session.version(),
                             .language = std::string(language)};
-    return cache.get(key, run, {other, std::min(session.now(), run.known_until(other))},
+    return cache.get(key, run, {other, caught_up ? session.position() : run.known_until(other)},
                      [&](const sim::World& world) { return comparison_of(session, other, world, caught_up, catalog); });
 }
 

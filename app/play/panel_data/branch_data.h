@@ -67,8 +67,8 @@ struct ComparisonKey {
 // Plays the other branch along with the current one, and compares them again only after an event on either.
 class ComparisonCache {
   public:
-    // `compute` gets the world at `position`, which must be known.
-    const Comparison& get(const ComparisonKey& key, const history::Run& run, history::BranchTime position,
+    // `compute` gets the world at `target`, which must be known.
+    const Comparison& get(const ComparisonKey& key, const history::Run& run, BranchPosition target,
                           const std::function<Comparison(const sim::World&)>& compute);
 
     // Increases whenever the comparison is computed.

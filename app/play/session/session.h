@@ -249,7 +249,7 @@ class Session {
     bool must_plan(const ApplyInputs& action) const;
     std::optional<std::size_t> plan_inputs(const ApplyInputs& action);
     void follow_time_mode(const sim::Input& input);
-    void advance_before_input();
+    void advance_before_input(const ApplyInputs& action);
     void switch_branch(history::BranchId branch);
     void show_after_undo(std::optional<BranchPosition> target);
     void go_to(sim::Position to, std::optional<sim::Position> rewind_to = {});

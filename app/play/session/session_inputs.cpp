@@ -29,7 +29,7 @@ std::optional<std::size_t> Session::record_inputs(const ApplyInputs& action) {
     for (const sim::Input& input : action.inputs) {
         if (!sim::has_effect(current_world(), input)) continue;
         const bool continues_group = first.has_value();
-        if (!continues_group) advance_before_input();
+        if (!continues_group) advance_before_input(action);
         switch_branch(run_.record(branch_time(), input, continues_group));
         if (!continues_group) first = run_.inputs(branch_).size() - 1;
         follow_time_mode(input);
@@ -47,7 +47,7 @@ bool Session::must_plan(const ApplyInputs& action) const {
 // which they apply is not known yet.
 std::optional<std::size_t> Session::plan_inputs(const ApplyInputs& action) {
     if (action.inputs.empty()) return std::nullopt;
-    if (!is_resuming()) advance_before_input();
+    if (!is_resuming()) advance_before_input(action);
     switch_branch(run_.plan(branch_time(), action.inputs));
     for (const sim::Input& input : action.inputs)
         follow_time_mode(input);
@@ -107,18 +107,22 @@ Session::Result Session::handle(AddServer) {
     return {};
 }
 
-// In manual mode, each action takes a step of time. At a bookmark it takes 1 µs, so that the bookmark keeps the state
-// that the user has marked. Anything that is known or scripted after this position stays on the old branch.
-void Session::advance_before_input() {
+// In manual mode, each action takes a step of time. It takes 1 µs at a bookmark, so that the bookmark keeps the state
+// that the user has marked, and at time 0 if it would make a set-up of the actions before it (history::Stops). Anything
+// that is known or scripted after this position stays on the old branch.
+void Session::advance_before_input(const ApplyInputs& action) {
     const bool is_manual = current_world().config.time_mode == sim::TimeMode::Manual;
     const bool is_at_bookmark = !has_pending_actions() && now_ < sim::kLatest &&
                                 std::ranges::count(bookmarks_, sim::Position(now_), &sim::Bookmark::position) > 0;
+    const bool would_join_set_up =
+        now_ == 0 && !is_at(sim::kStartOfRun) &&
+        std::ranges::count(action.inputs, sim::InputGroup::Kind::SetUp, sim::group_kind_of) > 0;
     if (has_pending_actions()) {
         switch_branch(fork_here());
         run_.at(branch_time());
     }
     target_ = now_;
-    if (!is_manual && !is_at_bookmark) return;
+    if (!is_manual && !is_at_bookmark && !would_join_set_up) return;
     const sim::Time step = is_manual ? kManualStep : 1;
     const bool has_later_history = run_.inputs_after(branch_time()) > 0 || run_.known_until(branch_) > now_ + step;
     if (has_later_history) switch_branch(fork_here());

@@ -144,8 +144,6 @@ void RunPainter::draw_unusual_settings() const {
     unusual_settings_line(style, labels, layout.stage.rect.width);
 }
 
-// The table of logs is a part of the stage's scene, so the stage's window includes the column that the table is in. The
-// side panel lies on top of the rest of that column.
 // A prepared run needs no requests, so in a lecture the box waits until the lecturer reaches for it.
 bool RunPainter::hides_request_box() const {
     const ImGuiIO& io = ImGui::GetIO();
@@ -159,6 +157,8 @@ bool RunPainter::hides_request_box() const {
            !memory.is_pointer_in_use && !uses_keyboard;
 }
 
+// The table of logs is a part of the stage's scene, so the stage's window includes the column that the table is in. The
+// side panel lies on top of the rest of that column.
 void RunPainter::draw_stage(const SingleStagePlan& plan) const {
     const render::Rect& rect = layout.stage.rect;
     const RegionWindow window(style, {rect.x, rect.y, plan.stage.size.x, rect.height},

@@ -33,8 +33,7 @@ class RandomLecturer {
         if (below(4) == 0) scenario.config.timing.disk = 5 * sim::kMillisecond;
         if (below(3) == 0) scenario.config.timing.latency = {10 * sim::kMillisecond, 10 * sim::kMillisecond};
         if (below(4) == 0) {
-            const sim::Range slow{40 * sim::kMillisecond, 40 * sim::kMillisecond};
-            scenario.inputs = {{0, sim::Kill{2}}, {0, sim::Latency{.range = slow, .from = 0, .to = 1, .both = true}}};
+            scenario.inputs = {{0, sim::Kill{2}}, {0, sim::Latency{.range = kSlow, .from = 0, .to = 1, .both = true}}};
         }
         return scenario;
     }
@@ -52,6 +51,8 @@ class RandomLecturer {
     }
 
   private:
+    static constexpr sim::Range kSlow{40 * sim::kMillisecond, 40 * sim::kMillisecond};
+
     std::uint32_t below(std::size_t limit) { return static_cast<std::uint32_t>(random_() % limit); }
 
     std::vector<sim::Input> action_on(const sim::World& world) {
@@ -61,7 +62,7 @@ class RandomLecturer {
         const auto node = static_cast<raft::NodeId>(below(world.servers.size()));
         const auto other = static_cast<raft::NodeId>((node + 1) % world.node_count());
         const raft::NodeId leader = sim::current_leader(world).value_or(node);
-        switch (below(13)) {
+        switch (below(14)) {
             case 0: return {sim::Kill{leader}};
             case 1: return {sim::Kill{node}, sim::Kill{other}};
             case 2:
@@ -73,6 +74,7 @@ class RandomLecturer {
             case 8: return {sim::FireTimer{node}};
             case 9: return {sim::Drop{world.network.next_id() - 1}};
             case 10: return {sim::SetTimeMode{is_manual ? sim::TimeMode::Timed : sim::TimeMode::Manual}};
+            case 11: return {sim::Latency{.range = kSlow, .from = node, .to = other, .both = true}};
             default: return {sim::Request{sim::free_client(world), leader, {raft::Op::Set, below(9)}}};
         }
     }

@@ -23,7 +23,7 @@ PictureExport picture_of_run(const Workspace& workspace, const Style& style, boo
     PictureContents contents = picture_contents(*play.run);
     contents.timeline = has_timeline;
     const Session& session = play.run->document().session();
-    const PictureMoment moment{.history = session.history(),
+    const PictureMoment moment{.history = session.past().history(),
                                .world = session.world(),
                                .speed = session.speed(),
                                .motion = render::Motion{render::Pause::settled_at(session.now())},

@@ -66,12 +66,23 @@ void property_header(const Style& style, Property property, check::Status status
 struct Fact {
     int number = 1;
     std::string text;
-    sim::Time at = 0;
+    sim::Position position;
     std::optional<render::Target> target;
 };
 
-Fact fact_of(int number, std::string text, const why::Contradiction::Side& side) {
-    Fact fact{number, std::move(text), side.at, std::nullopt};
+// The user may have crashed the node at the very time of the fact, which is visible only before that.
+sim::Position position_of_fact(const history::History& history, const why::Contradiction::Side& side) {
+    std::uint64_t last_step = 0;
+    for (const history::RecordedEvent& event : history.events(side.at, side.at)) {
+        if (event.record.node != side.node) continue;
+        if (event.record.kind == history::Record::Kind::NodeEvent) last_step = event.number();
+        if (event.record.is_input<sim::Kill>() && last_step != 0) return history.position_of(last_step);
+    }
+    return side.at;
+}
+
+Fact fact_of(int number, std::string text, const why::Contradiction::Side& side, const history::History& history) {
+    Fact fact{number, std::move(text), position_of_fact(history, side), std::nullopt};
     if (side.node < raft::kMaxNodes) {
         fact.target = side.index != 0 ? render::Target(render::EntryTarget{side.node, side.index})
                                       : render::Target(render::NodeTarget{side.node});
@@ -79,25 +90,26 @@ Fact fact_of(int number, std::string text, const why::Contradiction::Side& side)
     return fact;
 }
 
-// A click goes to the time of the fact and selects its target.
+// A click goes to the position of the fact and selects its target.
 void fact_button(const Style& style, const std::string& id, const Fact& fact, Actions& actions) {
     if (fact.number == 1) ImGui::Dummy({0, style.em * 0.2F});
-    const std::string time = seconds_text(fact.at);
+    const std::string time = seconds_text(fact.position.at);
     const EvidenceRow row{.number = fact.number,
                           .title = fact.text,
                           .right_text = time,
                           .weight = render::Weight::Regular,
                           .is_violation = true};
     if (!evidence_row(style, row, id.c_str()).pressed) return;
-    actions.emplace_back(GoTo{fact.at});
+    actions.emplace_back(GoTo{fact.position});
     if (fact.target) actions.emplace_back(Select{fact.target});
 }
 
 void contradiction_view(const Style& style, const check::Violation& violation, const why::Contradiction& sides,
-                        Actions& actions) {
+                        const history::History& history, Actions& actions) {
     const ContradictionText text = text_of(violation, style.catalog);
-    fact_button(style, property_id(violation.property, "first"), fact_of(1, text.first, sides.first), actions);
-    fact_button(style, property_id(violation.property, "second"), fact_of(2, text.second, sides.second), actions);
+    fact_button(style, property_id(violation.property, "first"), fact_of(1, text.first, sides.first, history), actions);
+    fact_button(style, property_id(violation.property, "second"), fact_of(2, text.second, sides.second, history),
+                actions);
 }
 
 void contradiction_view(const Style& style, const why::WrongAnswer& wrong, Actions& actions) {
@@ -190,7 +202,8 @@ void other_violations(const Style& style, const RunContext& context, Actions& ac
         }
         ImGui::Indent(style.em * kIndent);
         fact_button(style, property_id(violation->property, "told"),
-                    fact_of(1, imported_violation_text(*violation, style.catalog), {violation->at, violation->node, 0}),
+                    fact_of(1, imported_violation_text(*violation, style.catalog), {violation->at, violation->node, 0},
+                            context.session.history()),
                     actions);
         ImGui::Unindent(style.em * kIndent);
         ImGui::Dummy({0, style.em * 0.45F});
@@ -210,7 +223,7 @@ void property_section(const Style& style, const RunContext& context, const check
     }
     if (const auto& contradiction = data.contradictions[static_cast<std::size_t>(property)]) {
         contradiction_view(style, *context.session.past().history().first_violation(property, context.session.now()),
-                           *contradiction, actions);
+                           *contradiction, context.session.history(), actions);
     } else if (status == check::Status::Unknown) {
         const TextStyle text_style(style, kSmall);
         const auto suspicion = std::ranges::find(verdict.suspicions, property, &check::Violation::property);

@@ -24,7 +24,7 @@ struct TimelineState {
     // The playhead stays at the item until the mouse is dragged. A double click sets this too.
     bool pressed_on_item = false;
     bool pressed_on_names = false; // the press was on the names of the lanes, so the playhead does not move at all
-    sim::Position position_before_press;                      // the current time before the press
+    sim::Position position_before_press;
     std::optional<render::TimelineItem> pressed_message = {}; // its card opens when the button is released
     std::optional<ShowTimeRange> previous_range;              // the range that the next double click returns to
 };

@@ -115,10 +115,26 @@ TEST_F(AtFirstWin, a_bookmark_before_an_action_is_saved_and_ends_a_step_of_a_les
     EXPECT_EQ(saved.bookmarks.at(0).position(), sim::Position(win, 0));
 
     const auto lesson = std::get<lesson::CompiledLesson>(app::open_text(app::write_run_as_lesson(saved, "Mine", "en")));
-    history::Run run = lesson.episodes.at(0).run();
     EXPECT_TRUE(lesson.defects.empty());
-    EXPECT_TRUE(run.at(lesson.steps.at(0).end).servers[kLeader].up);
-    EXPECT_FALSE(run.at(lesson.steps.at(1).end).servers[kLeader].up);
+    EXPECT_TRUE(lesson.episodes.front().run().at(lesson.steps.at(0).end).servers[kLeader].up);
+    // The crash keeps its time, so that the lesson goes on exactly as the run did.
+    EXPECT_EQ(lesson.episodes.back().run().inputs(0).to_vector(), inputs_of(ui.session()));
+    EXPECT_EQ(lesson.steps.at(1).end, win + sim::kMillisecond);
+}
+
+TEST_F(AtFirstWin, a_compared_future_waits_before_its_action_too) {
+    act(sim::Kill{0});
+    ui.press("←");
+    act(sim::Kill{1});
+    app::ComparisonCache cache;
+    const auto other_world = [&] {
+        return app::compare(cache, ui.session(), 0, languages().get("en").catalog, "en").world;
+    };
+    EXPECT_FALSE(other_world().servers[0].up);
+    ui.press("←");
+    EXPECT_TRUE(other_world().servers[0].up);
+    ui.press("→");
+    EXPECT_FALSE(other_world().servers[0].up);
 }
 
 TEST_F(AtFirstWin, the_why_of_a_row_explains_the_event_of_that_row) {
@@ -139,6 +155,15 @@ TEST(Positions, a_set_up_is_the_start_and_a_later_action_at_time_0_is_a_step) {
     apply_and_settle(session, app::StepToStop{true, {}});
     EXPECT_EQ(session.position(), sim::Position(0));
     EXPECT_EQ(session.world().servers[0].node.role, raft::Role::Candidate);
+}
+
+TEST(Positions, slowing_a_link_at_time_0_keeps_the_steps_before_it) {
+    app::Session session({});
+    session.set_playing(false);
+    apply_and_settle(session, app::ApplyInputs{sim::Kill{0}});
+    apply_and_settle(session, app::ApplyInputs{sim::Latency{.range = {40, 40}, .from = 1, .to = 2, .both = true}});
+    apply_and_settle(session, app::GoToStart{});
+    EXPECT_TRUE(session.world().servers[0].up);
 }
 
 } // namespace
