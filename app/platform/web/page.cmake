@@ -10,6 +10,7 @@ target_link_options(raftarium PRIVATE
   -Oz --no-entry -sMODULARIZE -sEXPORT_NAME=makeRaftarium -sENVIRONMENT=web,node -sALLOW_MEMORY_GROWTH -sINITIAL_MEMORY=64MB
   -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2 -sEXPORTED_RUNTIME_METHODS=UTF8ToString,stringToUTF8,lengthBytesUTF8,FS,GL,ENV
   -sEXPORTED_FUNCTIONS=_malloc,_free
+  -sBINARYEN_EXTRA_PASSES=-Oz # a second round of Binaryen saves another 1 % of the download
   --preload-file ${CMAKE_CURRENT_BINARY_DIR}/assets@/assets)
 add_custom_command(TARGET raftarium PRE_LINK
   COMMAND ${RAFTARIUM_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/platform/web/minify_assets.py ${PROJECT_SOURCE_DIR}/assets
