@@ -66,14 +66,23 @@ sim::Groups groups_before(const history::History& history, std::uint64_t input) 
     return {};
 }
 
-// Requires more than one group.
-std::string partition_text(const sim::Groups& groups, int nodes, const Catalog& catalog) {
-    if (groups.count > 2) return catalog.fill("caption.groups", {{"groups", std::to_string(groups.count)}});
+// Requires more than one group afterwards. Of more than two, it names those into which one earlier group has split.
+std::string partition_text(const sim::Groups& before, const sim::Groups& after, int nodes, const Catalog& catalog) {
+    const auto group_of = [&](const sim::Groups& groups, raft::NodeId member) {
+        raft::NodeSet group;
+        for (raft::NodeId node = 0; node < nodes; ++node) {
+            if (groups.by_node[node] == groups.by_node[member]) group.insert(node);
+        }
+        return group;
+    };
     raft::NodeSet smaller;
-    for (raft::NodeId node = 0; node < nodes; ++node) {
-        if (groups.by_node[node] == 0) smaller.insert(node);
+    raft::NodeSet larger;
+    const bool is_one_split = after.count == 2 || after.count == before.count + 1;
+    for (raft::NodeId node = 0; is_one_split && node < nodes && larger.empty(); ++node) {
+        smaller = group_of(after, node);
+        larger = (after.count == 2 ? raft::NodeSet::first(nodes) : group_of(before, node)).without(smaller);
     }
-    raft::NodeSet larger = raft::NodeSet::first(nodes).without(smaller);
+    if (larger.empty()) return catalog.fill("caption.groups", {{"groups", std::to_string(after.count)}});
     if (smaller.size() > larger.size()) std::swap(smaller, larger);
     return catalog.fill("caption.cut_off", {{"nodes", listed_names(smaller, catalog)},
                                             {"count", std::to_string(smaller.size())},
@@ -86,8 +95,10 @@ std::string links_text(std::span<const AppliedInput> inputs, const sim::Groups& 
     const sim::Input& input = inputs.back().input;
     const sim::Groups& after = inputs.back().groups;
     if (before.count > 1 && sim::cuts_of(world) == sim::Cuts{}) return std::string(catalog.get("caption.healed"));
-    if (after.count > before.count || (after.count > 1 && std::holds_alternative<sim::Partition>(input)))
-        return partition_text(after, world.node_count(), catalog);
+    // A partition replaces all earlier cuts, so it does not just split one of the earlier groups.
+    if (after.count > 1 && std::holds_alternative<sim::Partition>(input))
+        return partition_text({}, after, world.node_count(), catalog);
+    if (after.count > before.count) return partition_text(before, after, world.node_count(), catalog);
     if (inputs.size() > 1) return {};
     if (const auto* cut = std::get_if<sim::Cut>(&input))
         return fill_caption(cut->both ? "caption.cut" : "caption.cut_one_way", {cut->from, cut->to}, catalog);
@@ -113,20 +124,28 @@ std::string consequence_text(const sim::World& world, const Catalog& catalog) {
     return has_no_majority ? std::string(catalog.get("caption.no_majority")) : std::string();
 }
 
-// Returns an empty string unless a node still follows one of the crashed nodes.
+// Returns an empty string unless a node still follows one of the crashed nodes, or one of them leaves an uncommitted
+// entry that it has created in its current term.
 std::string crashed_leader_text(raft::NodeSet crashed, const sim::World& world, const Catalog& catalog) {
-    const auto follower = std::ranges::find_if(world.servers, [&](const sim::Server& server) {
-        return server.up && server.node.leader != raft::kNobody && crashed.contains(server.node.leader);
+    const auto leader = std::ranges::find_if(world.servers, [&](const sim::Server& server) {
+        const auto follows = [&](const sim::Server& other) { return other.up && other.node.leader == server.node.id; };
+        const raft::Log& log = sim::log_of(server);
+        const bool leaves_own_entry = log.last_index() > world.committed.index &&
+                                      log.last_position().term == server.node.current_term &&
+                                      server.node.voted_for == server.node.id;
+        return crashed.contains(server.node.id) && (leaves_own_entry || std::ranges::any_of(world.servers, follows));
     });
-    if (follower == world.servers.end()) return {};
-    const raft::Log& log = sim::log_of(world.servers[follower->node.leader]);
+    if (leader == world.servers.end()) return {};
+    const raft::Log& log = sim::log_of(*leader);
     const raft::Index last = log.last_index();
     if (last <= world.committed.index) return std::string(catalog.get("caption.leader_crashed"));
     CaptionFacts facts{.op = command_text(log.at(last).command, catalog.names())};
     for (const sim::Server& server : world.servers) {
         if (sim::has_same_entry(sim::log_of(server), log, last)) facts.nodes.insert(server.node.id);
     }
-    return fill_caption("caption.left_behind", facts, catalog);
+    // The paper calls an entry committed as soon as the leader that has created it has replicated it on a majority.
+    const bool is_on_majority = facts.nodes.size() > 1 && 2 * facts.nodes.size() > world.node_count();
+    return fill_caption(is_on_majority ? "caption.left_on_majority" : "caption.left_behind", facts, catalog);
 }
 
 // A message that was sent into a cut still seems to be on its way when the link is restored. Returns an empty string

@@ -94,9 +94,9 @@ Caption caption_of_two_outcomes(const Reaction& first, const Reaction& second, c
     }
     caption.text = catalog.fill("caption.two_outcomes",
                                 {{"first", clause_of(first_caption.text, catalog)}, {"second", second_clause}});
-    // Of two similar outcomes, neither note would be about both.
+    // Of two similar outcomes, neither note would be about both. Only that of an overwritten entry names its subject.
     if (first.needs_reason == second.needs_reason) {
-        caption.note.clear();
+        caption.note = first.contents.kind == StopKind::ReplacesEntries ? first_caption.note : "";
         caption.event = first_caption.event; // the more important one
     }
     return caption;

@@ -444,7 +444,7 @@ void add_faults(Registry& registry) {
     add(registry, {"caption.healed"}, [](const Line& line) { return sim::cuts_of(line.world) == sim::Cuts{}; });
     add(registry, {"caption.asks.down", "caption.sender_crashed"},
         [](const Line& line) { return !line.world.servers[line.node("peer").id].up; });
-    add(registry, {"caption.left_behind"}, [](const Line& line) {
+    add(registry, {"caption.left_behind", "caption.left_on_majority"}, [](const Line& line) {
         return line.each(line.nodes(), [&](const raft::Node& node) {
             for (raft::Index index = line.world.committed.index + 1; index <= node.log.last_index(); ++index) {
                 if (line.said.text("op") == app::command_text(node.log.at(index).command)) return true;

@@ -21,9 +21,9 @@ constexpr std::uint64_t kLongRunCount = 300;
 // The short size plays one seed for each lesson and each flaw, and then these. They produce the remaining statements of
 // the long size, including the rare ones.
 constexpr auto kProductiveSeeds = std::to_array<std::uint64_t>(
-    {47,  48,  60,  62,  76,  81,  83,  84,  87,  92,  98,  99,  100, 101, 102, 106, 110, 114, 126, 127,
-     133, 135, 139, 147, 150, 151, 155, 157, 158, 160, 163, 172, 175, 176, 180, 185, 189, 195, 201, 205,
-     207, 209, 210, 216, 218, 223, 228, 232, 242, 245, 248, 250, 252, 265, 266, 269, 271, 294, 297, 300});
+    {47,  48,  60,  62,  76,  81,  83,  84,  87,  90,  92,  98,  99,  100, 101, 102, 106, 110, 114, 126, 127,
+     133, 135, 139, 147, 150, 151, 155, 157, 158, 160, 163, 172, 175, 176, 180, 185, 189, 195, 201, 205, 207,
+     209, 210, 216, 218, 223, 228, 232, 242, 245, 248, 250, 252, 265, 266, 269, 271, 294, 297, 300});
 
 // Every fifth seed also checks a stored counterexample, because random runs seldom reach the damage that a flaw can do.
 constexpr std::uint64_t kSeedsPerCounterexample = 5;

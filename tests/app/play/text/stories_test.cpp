@@ -292,6 +292,25 @@ TEST(Stories, a_committed_configuration_says_who_has_joined_or_left) {
     EXPECT_THAT(transcript, testing::HasSubstr(": D and E have joined, and C has left."));
 }
 
+TEST(Stories, a_further_cut_names_the_group_that_it_splits) {
+    Lecture lecture = lecture_with_seed(1);
+    lecture.act({sim::Isolate{4}});
+    EXPECT_EQ(lecture.act({sim::Isolate{3}}).text, "D is cut off from A, B and C.");
+}
+
+TEST(Stories, a_crash_says_what_the_leader_leaves_behind) {
+    const std::string write = R"("inputs": [{"at": 1, "do": "timeout", "node": "A"},
+                                            {"at": 40, "do": "request", "client": 1, "to": "A", "op": "SET 1"}, )";
+    EXPECT_THAT(
+        transcript_with_equal_latency(write + R"({"at": 85, "do": "kill", "node": "A"}])"),
+        testing::HasSubstr("SET 1 is in the logs of A, B, C, D and E, but no node has marked it as committed."));
+    // No follower has heard of this leader.
+    EXPECT_THAT(transcript_with_equal_latency(R"("inputs": [{"at": 1, "do": "timeout", "node": "A"},
+                                                  {"at": 15, "do": "request", "client": 1, "to": "A", "op": "SET 1"},
+                                                  {"at": 26, "do": "kill", "node": "A"}])"),
+                testing::HasSubstr("SET 1 is in the log of A, and has not been committed."));
+}
+
 TEST(Stories, healing_says_that_messages_in_the_cut_stay_lost) {
     Lecture lecture = lecture_with_seed(1);
     lecture.step_until_quiet();
