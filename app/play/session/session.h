@@ -85,6 +85,10 @@ class Session {
     sim::Time end() const;
     // See end_with_reaction().
     sim::Time end_of_steps() const { return end_with_reaction(run_.inputs(branch_), end(), world_); }
+    // The same for the run's file, however far it has been played.
+    sim::Time end_of_file() const {
+        return end_with_reaction(run_.inputs(branch_), recorded_until_.value_or(0), world_);
+    }
     // Returns the time of the first input that has not taken effect at position(), or kNever.
     sim::Time next_input_time() const;
     bool has_later_inputs() const { return next_input_time() != sim::kNever; }

@@ -36,11 +36,12 @@ PlanItem item_to_add(RunScreen& run, const Workspace& workspace) {
     const Session& session = document.session();
     const bool is_from_file = !document.saved_file().empty() || !sim::Capabilities(session.world()).can_simulate();
     const bool is_rewound = session.now() == 0 || session.has_later_inputs();
+    sim::Time until = is_from_file || is_rewound ? session.end() : session.now();
+    // A file plays as soon as it is opened, so the lecturer has not chosen this moment.
+    if (is_from_file && session.playing()) until = std::max(until, session.end_of_file());
     const file::Scenario whole = session.scenario();
-    const file::Scenario branch{.config = whole.config,
-                                .inputs = current_inputs(whole),
-                                .until = is_from_file || is_rewound ? session.end() : session.now(),
-                                .bookmarks = whole.bookmarks};
+    const file::Scenario branch{
+        .config = whole.config, .inputs = current_inputs(whole), .until = until, .bookmarks = whole.bookmarks};
     return {.file = file::write_compactly(branch), .title = run.name()};
 }
 

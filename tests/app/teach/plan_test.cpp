@@ -77,6 +77,18 @@ TEST(LecturePlan, a_situation_ends_where_the_lecturer_has_stopped_it) {
     EXPECT_EQ(ui.session().now(), stopped_at);
 }
 
+TEST(LecturePlan, gets_all_of_a_file_that_is_still_playing) {
+    Interface ui(lecture_hall("place=teach"));
+    const std::filesystem::path path = ui.folder() / "mine.json";
+    std::ofstream(path) << R"({"raftarium": 9, "inputs": [{"at": 0, "do": "kill", "node": "E"}]})";
+    ui.choose({"teach.new_plan", "lecture.add"});
+    ui.apply(app::OpenFile{path.string()});
+    ui.run_frames(20);
+    ASSERT_TRUE(ui.session().playing() && ui.session().now() > 0);
+    ui.choose({"hand_over_run", "lesson.done", "lecture.start"});
+    EXPECT_THAT(click_through(ui, ImGuiKey_PageDown), testing::Contains(HasSubstr("leader of term 1")));
+}
+
 TEST(LecturePlan, keeps_a_copy_of_the_lecturers_own_lesson) {
     Interface ui(lecture_hall("place=teach"));
     const std::filesystem::path path = ui.folder() / "mine.json";
