@@ -151,8 +151,8 @@ bool RunPainter::hides_request_box() const {
     const render::Rect window{0, 0, io.DisplaySize.x, io.DisplaySize.y}; // MainWindow moves a parked pointer out of it
     memory.is_pointer_in_use =
         window.contains({io.MousePos.x, io.MousePos.y}) && (memory.is_pointer_in_use || has_moved);
-    const bool uses_keyboard = context.requests.focuses_request_box || context.view_state.keyboard_focus ||
-                               io.WantTextInput || context.view_state.request_revealed;
+    memory.was_request_box_focused |= context.requests.focuses_request_box;
+    const bool uses_keyboard = memory.was_request_box_focused || context.view_state.keyboard_focus || io.WantTextInput;
     return context.window.is_lecture_item && context.lesson == nullptr && style.touch_size <= 0 &&
            !memory.is_pointer_in_use && !uses_keyboard;
 }

@@ -34,6 +34,7 @@ struct FrameMemory {
     std::optional<Region> focused_region; // the region that has the keyboard focus
     bool needs_notice_margin = false;     // see NoticePlacement
     bool is_pointer_in_use = false;       // it has moved since the screen was opened, and since the last key
+    bool was_request_box_focused = false; // by a command, since the screen was opened
 
     // Returns whether the user is drawing a line on the stage, or dragging the value.
     bool is_dragging() const { return gesture.active() || value.is_dragged; }

@@ -97,6 +97,7 @@ TEST(OwnRun, ends_although_an_open_message_waits_at_a_paused_node) {
 
 TEST(OwnRun, its_request_box_waits_until_the_pointer_moves) {
     Interface ui(lecture_hall("place=teach"));
+    app::play_state(ui.program().workspace()).view_state.request_revealed = true; // as after a request in Play
     start_lecture_of_repair(ui);
     EXPECT_THAT(projected(ui), Not(HasSubstr("Send |")));
     ui.move_to({300, 300});
