@@ -11,16 +11,33 @@
 namespace app {
 namespace {
 
+// Returns the position of the nearest bookmark whose flag is under the mouse, or else the time there.
+sim::Position position_under_mouse(const Style& style, const Session& session, const render::Rect& axis, float x,
+                                   sim::Time end) {
+    const double time_per_pixel = static_cast<double>(end) / static_cast<double>(axis.width);
+    const auto at = std::clamp<sim::Time>(std::llround(static_cast<double>(x - axis.x) * time_per_pixel), 0, end);
+    sim::Position position = at;
+    sim::Time max_distance = std::llround(0.5 * static_cast<double>(style.em) * time_per_pixel);
+    for (const sim::Bookmark& bookmark : session.bookmarks()) {
+        if (std::abs(bookmark.at - at) > max_distance) continue;
+        max_distance = std::abs(bookmark.at - at);
+        position = bookmark.position();
+    }
+    return position;
+}
+
 // Moves the playhead to the mouse and centres the timeline there, unless it can show the whole run.
-void handle_mouse(const RunContext& context, const render::Rect& axis, ImVec2 corner, sim::Time end, Actions& actions) {
+void handle_mouse(const Style& style, const RunContext& context, const render::Rect& axis, ImVec2 corner, sim::Time end,
+                  Actions& actions) {
     if (!is_dragged(ImGuiMouseButton_Left)) return;
-    const float fraction = std::clamp((ImGui::GetIO().MousePos.x - corner.x - axis.x) / axis.width, 0.0F, 1.0F);
-    const auto at = static_cast<sim::Time>(std::llround(static_cast<double>(fraction) * static_cast<double>(end)));
-    if (at == context.session.now()) return;
+    const sim::Position position =
+        position_under_mouse(style, context.session, axis, ImGui::GetIO().MousePos.x - corner.x, end);
+    if (context.session.is_at(position)) return;
+    const sim::Time at = position.at;
     const sim::Time span = context.view_state.visible_to - context.view_state.visible_from;
     const sim::Time from = span >= end ? 0 : std::max<sim::Time>(0, at - span / 2);
     actions.emplace_back(ShowTimeRange{from, from + span});
-    actions.emplace_back(GoTo{at});
+    actions.emplace_back(GoTo{position});
 }
 
 } // namespace
@@ -56,7 +73,7 @@ void overview_strip(const Style& style, const RunContext& context, ImVec2 size, 
                                          .bookmarks = context.session.bookmarks()});
     render::paint(scene, draw_list, style.fonts, {corner.x, corner.y});
     ImGui::InvisibleButton("###run_strip", size);
-    handle_mouse(context, render::overview_strip_area(area, style.em), corner, end, actions);
+    handle_mouse(style, context, render::overview_strip_area(area, style.em), corner, end, actions);
     item_tooltip(style, style.text("panel.run_strip"));
 }
 

@@ -122,6 +122,14 @@ TEST_F(AtFirstWin, a_bookmark_before_an_action_is_saved_and_ends_a_step_of_a_les
     EXPECT_EQ(lesson.steps.at(1).end, win + sim::kMillisecond);
 }
 
+TEST_F(AtFirstWin, a_click_near_a_bookmark_in_the_time_bar_goes_to_its_position) {
+    act(sim::Kill{kLeader});
+    ui.apply(app::SetBookmark{{win, 0}, "C leads"});
+    ui.apply(app::GoTo{2 * win + 1000});
+    ui.click("run_strip"); // in its middle
+    EXPECT_EQ(caption(), "C becomes the leader of term 1.");
+}
+
 TEST_F(AtFirstWin, a_compared_future_waits_before_its_action_too) {
     act(sim::Kill{0});
     ui.press("←");
