@@ -14,7 +14,9 @@ namespace app {
 Slides::Slides(std::string title, history::Run run, sim::Range range, sim::Time end_of_run)
     : subject_(PictureSubject{.name = std::move(title), .run = std::move(run), .focus = {}, .narration = {}}),
       range_(range),
-      has_conclusion_(range.max == end_of_run) {}
+      has_conclusion_(range.max == end_of_run) {
+    subject_->focus.timeline = false; // as in a lecture
+}
 
 Slides::Slides(lesson::CompiledLesson lesson, std::size_t first, std::size_t end)
     : lesson_(std::move(lesson)), first_step_(first) {
@@ -52,7 +54,7 @@ PictureSubject& Slides::subject_of(std::size_t index, const std::string& languag
     return current_.emplace(PictureSubject{.name = subject_->name,
                                            .run = subject_->run.until(0, position),
                                            .at = position.at,
-                                           .focus = {},
+                                           .focus = subject_->focus,
                                            .narration = {}});
 }
 
