@@ -12,6 +12,10 @@ expect 0 steps run.json --json --from 21 --to 21
 python3 -c 'import json; steps = json.load(open(".out"))
 assert [(step["step"], step["at"], step.get("actions")) for step in steps] == [(1, 21, 0), (2, 21, None)], steps
 assert steps[1]["caption"] == "S1 crashes." and steps[0]["note"], steps' || fail "the JSON differs"
+# A time from the list finds its step, although it is rounded.
+sed 's/"at": 21,/"at": 21.003,/' run.json >later.json
+expect 0 steps later.json --from 21 --to 21
+has .out "0.021 s  S1 crashes."
 expect 0 steps run.json --lang zh
 has .out "领导者"
 

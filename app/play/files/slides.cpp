@@ -16,6 +16,10 @@ Slides::Slides(std::string title, history::Run run, sim::Range range, sim::Time 
       range_(range),
       has_conclusion_(range.max == end_of_run) {
     subject_->focus.timeline = false; // as in a lecture
+    constexpr sim::Time kHalf = sim::kMillisecond / 2;
+    if (range.min % sim::kMillisecond == 0 && range.min > 0) range_.min -= kHalf;
+    if (range.max % sim::kMillisecond == 0 && !has_conclusion_)
+        range_.max = std::min(range.max + kHalf - 1, sim::kLatest);
 }
 
 Slides::Slides(lesson::CompiledLesson lesson, std::size_t first, std::size_t end)

@@ -24,7 +24,8 @@ struct Slide {
 class Slides {
   public:
     // The stops of the run's first branch within `range`, both ends included. If that begins at 0, the start of the run
-    // is the first slide. If it ends at `end_of_run`, that is the last one, and says how things stand.
+    // is the first slide. If it ends at `end_of_run`, that is the last one, and says how things stand. An end in
+    // whole milliseconds includes the stops whose times are rounded to it on screen.
     Slides(std::string title, history::Run run, sim::Range range, sim::Time end_of_run);
     // The steps from `first` up to, but not including, `end`.
     Slides(lesson::CompiledLesson lesson, std::size_t first, std::size_t end);
