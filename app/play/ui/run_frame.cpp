@@ -171,6 +171,7 @@ void RunPainter::draw_stage(const SingleStagePlan& plan) const {
     StageControlsPlan controls = plan.controls;
     if (hides_request_box()) {
         controls.request.reset(); // its space stays, so that the nodes do not move
+        controls.hint_area = {};  // one hint is about the box
         memory.value = {};
     }
     if (controls.height > 0) {
