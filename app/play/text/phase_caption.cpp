@@ -29,8 +29,9 @@ std::optional<Reaction> reaction_of(history::Stops::Contents contents, const his
         raft::NodeSet senders;
         raft::NodeSet receivers;
         for (const std::uint64_t number : contents.events) {
-            senders.insert(history.event(number).record.peer);
-            receivers.insert(history.event(number).record.node);
+            const Record& each = history.event(number).record;
+            if (each.peer < raft::kMaxNodes) senders.insert(each.peer); // a commit names no peer
+            receivers.insert(each.node);
         }
         return Reaction{std::move(contents), cause, needs_reason, senders, receivers};
     };
