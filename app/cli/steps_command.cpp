@@ -140,9 +140,10 @@ int write_pictures(Slides& slides, const StepsOptions& options, const render::Ca
         if (const auto problem = files.add(index, std::get<PictureBytes>(painted).bytes))
             return report_bad_input(problem->location, "writing", problem->message);
     }
-    if (files.has_file_after(slides.size()))
+    if (files.has_file_after(slides.size())) {
         report_notes(options.out,
                      std::array{files.name_of(slides.size()) + " was there before, and is not one of these steps"});
+    }
     return is_archive ? write_output(options.out, files.finish_archive(), kExitSuccess) : kExitSuccess;
 }
 

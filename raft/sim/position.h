@@ -22,7 +22,10 @@ struct Position {
     Time at;
     std::uint32_t actions;
 
-    friend auto operator<=>(const Position&, const Position&) = default;
+    friend bool operator==(const Position&, const Position&) = default;
+    friend constexpr std::strong_ordering operator<=>(const Position& a, const Position& b) {
+        return a.at != b.at ? a.at <=> b.at : a.actions <=> b.actions;
+    }
 };
 
 // Only a set-up has happened here.

@@ -1,4 +1,5 @@
 # raftarium steps: the stops of a run, or the steps of a lesson, as a list and as slides.
+# shellcheck source=tests/program/expectations.bash
 source "$(dirname "$0")/expectations.bash"
 unset DISPLAY WAYLAND_DISPLAY
 

@@ -468,7 +468,7 @@ Caption caption_of_stop(const history::Run& run, history::BranchTime position, c
     const auto write = [&](const history::Stops::Contents& contents) {
         return StopWriter(history, contents, before.world(), *world, catalog).write();
     };
-    const Caption caption = stop.events.empty() ? Caption{} : caption_of_phase(stop, history, write, catalog);
+    Caption caption = stop.events.empty() ? Caption{} : caption_of_phase(stop, history, write, catalog);
     if (stop.action == 0) return caption;
     return caption_of_action(history, stop.action, caption, *world, catalog);
 }

@@ -221,7 +221,8 @@ TEST(LogTable, keeps_the_marks_of_a_repair_in_their_rows_and_off_the_terms) {
             const auto* marker = std::get_if<Polygon>(&shape);
             if (marker == nullptr || marker->points.size() != 3 || marker->points[0].x < first_cell(0).x) continue;
             const float bottom = marker->points.back().y - first_cell(0).y;
-            if (bottom < 5 * pitch) EXPECT_LT(std::fmod(bottom, pitch), pitch - 0.4F * gap) << world.now;
+            if (bottom >= 5 * pitch) continue;
+            EXPECT_LT(std::fmod(bottom, pitch), pitch - 0.4F * gap) << world.now;
         }
         for (const Rect& struck : scene.struck) {
             ++struck_count;
