@@ -53,11 +53,13 @@ void expect_lasting_lines(app::Session& session) {
                                     title.find(" copies") != std::string::npos || title.ends_with("is committed");
             if (!is_outcome) continue;
             const auto now = stories.find(id);
-            if (title.find("becomes a candidate") != std::string::npos || title.find(" wins ") != std::string::npos)
+            if (title.find("becomes a candidate") != std::string::npos || title.find(" wins ") != std::string::npos) {
                 ASSERT_NE(now, stories.end()) << title << " has gone at " << session.now();
+            }
             if (now != stories.end() && now->second.sentences.front().title == title &&
-                line.sentences.front().tone != history::Tone::Follower)
+                line.sentences.front().tone != history::Tone::Follower) {
                 EXPECT_EQ(now->second.event, line.event) << title << " has another date at " << session.now();
+            }
         }
     }
 }
