@@ -25,7 +25,8 @@ void expect_valid_run(Interface& ui) {
     EXPECT_EQ(file::current_inputs(std::get<file::Scenario>(read)), inputs);
     EXPECT_EQ(file::write_scenario(std::get<file::Scenario>(read)), written) << "including every branch";
     history::Run replayed(ui.session().run().config(), inputs);
-    EXPECT_EQ(sim::digest(replayed.at(now)), sim::digest(ui.world()));
+    replayed.at(now); // until() needs a known position
+    EXPECT_EQ(sim::digest(replayed.until(0, ui.session().position()).at(now)), sim::digest(ui.world()));
 }
 
 class RandomInput : public testing::TestWithParam<unsigned> {};
