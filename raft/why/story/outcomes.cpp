@@ -1,6 +1,7 @@
 #include "raft/why/story/outcomes.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "raft/sim/logs.h"
 #include "raft/why/safety/voters.h"
@@ -77,18 +78,79 @@ std::uint64_t event_that_loses(const WriteHistory& write, const history::History
     return event;
 }
 
-bool may_add_copy(const history::Record& record, const WriteHistory::Append& append) {
-    return record.is(NodeEventKind::InstallsSnapshot) ||
-           (record.is(NodeEventKind::AppendsEntries) && record.first <= append.index && append.index <= record.last);
-}
+// Follows the copies of an entry through the events after its append. The history does not record every entry that a
+// node receives or loses, so in case of doubt a node counts as a holder.
+class CopyTracker {
+  public:
+    // `skips_events`: the tracking begins long after the append, when any node may have got the entry.
+    CopyTracker(const WriteHistory::Append& append, bool skips_events, const sim::World& world)
+        : append_(append),
+          world_(world),
+          skips_events_(skips_events),
+          holders_(skips_events ? raft::NodeSet::first(world.node_count()) : raft::NodeSet{append.leader}),
+          leaders_with_entry_{{append.leader, append.entry.term}} {}
 
-bool may_remove_copy(const history::RecordedEvent& event, const WriteHistory::Append& append) {
-    const auto& [page, record] = event;
-    if (record.is(NodeEventKind::RemovesConflict)) return record.last <= append.index;
-    if (record.is_input<sim::Kill>()) return page.unsaved_state_of(record).any();
-    return record.is_input<sim::Restart>() &&
-           std::get<sim::Restart>(page.input_of(record)).fault != sim::StorageFault::None;
-}
+    // Returns whether the event may be the one since which its node has, or lacks, the entry in `world`.
+    bool track(const history::RecordedEvent& event) {
+        const history::Record& record = event.record;
+        const bool is_holder = holders_.contains(record.node);
+        if (record.is(NodeEventKind::BecomesLeader) && is_holder)
+            leaders_with_entry_.emplace_back(record.node, record.term);
+        if (is_holder && (removes_index(event) || may_remove_index(event))) {
+            if (removes_index(event)) holders_ = holders_.without({record.node});
+            return !stores_append(world_.servers[record.node], append_);
+        }
+        if (!receives_index(record) && !restores_index(event)) return false;
+        if (!receives_index(record) || sender_may_have_entry(record)) holders_.insert(record.node);
+        return stores_append(world_.servers[record.node], append_);
+    }
+
+  private:
+    bool includes_index(raft::Index first, raft::Index last) const {
+        return first <= append_.index && append_.index <= last;
+    }
+
+    bool receives_index(const history::Record& record) const {
+        return (record.is(NodeEventKind::AppendsEntries) || record.is(NodeEventKind::InstallsSnapshot)) &&
+               includes_index(record.first, record.last);
+    }
+
+    // A leader neither receives nor removes entries, so a later leader has the entry if it had it when it was elected.
+    bool sender_may_have_entry(const history::Record& record) const {
+        return skips_events_ || std::ranges::count(leaders_with_entry_, std::pair(record.peer, record.term)) > 0;
+    }
+
+    // A crash undoes a removal that the disk has not written yet.
+    bool restores_index(const history::RecordedEvent& event) const {
+        if (!event.record.is_input<sim::Kill>()) return false;
+        const sim::UnsavedState& unsaved = event.page.unsaved_state_of(event.record);
+        return includes_index(unsaved.restored_first, unsaved.restored_last);
+    }
+
+    bool removes_index(const history::RecordedEvent& event) const {
+        const auto& [page, record] = event;
+        if (record.is(NodeEventKind::RemovesConflict)) return record.last <= append_.index;
+        if (!record.is_input<sim::Kill>()) return restarts_with(event, sim::StorageFault::EmptyDisk);
+        const sim::UnsavedState& unsaved = page.unsaved_state_of(record);
+        return includes_index(unsaved.first, unsaved.last);
+    }
+
+    // These events do not say which entries they remove.
+    static bool may_remove_index(const history::RecordedEvent& event) {
+        return event.record.is(NodeEventKind::InstallsSnapshot) || restarts_with(event, sim::StorageFault::LostEntry);
+    }
+
+    static bool restarts_with(const history::RecordedEvent& event, sim::StorageFault fault) {
+        return event.record.is_input<sim::Restart>() &&
+               std::get<sim::Restart>(event.page.input_of(event.record)).fault == fault;
+    }
+
+    const WriteHistory::Append& append_;
+    const sim::World& world_;
+    bool skips_events_;
+    raft::NodeSet holders_;
+    std::vector<std::pair<raft::NodeId, raft::Term>> leaders_with_entry_;
+};
 
 bool appends_configuration(const history::RecordedEvent& event) {
     return event.record.is(NodeEventKind::AppendsRequest) &&
@@ -104,25 +166,18 @@ std::uint64_t last_change_of_copies(const WriteHistory::Append& append, bool cou
     const std::size_t end = highlights.first_after(world.now);
     std::size_t first = highlights.first_after(history.event(append.event).record.at - 1);
     std::uint64_t last_change = append.event;
-    raft::NodeSet possible_holders{append.leader};
-    if (end - first > kMaxSearchedMoments) {
+    const bool skips_events = end - first > kMaxSearchedMoments;
+    if (skips_events) {
         first = end - kMaxSearchedMoments;
         last_change = highlights.all()[first].number;
-        possible_holders = raft::NodeSet::first(world.node_count());
     }
+    CopyTracker copies(append, skips_events, world);
     for (std::size_t i = first; i < end; ++i) {
         for (const history::RecordedEvent& event : history.events(highlights.all()[i].at, highlights.all()[i].at)) {
             const history::Record& record = event.record;
             if (event.number() <= last_change || record.node >= world.node_count()) continue;
-            bool is_change = counts_members && record.node == append.leader && appends_configuration(event);
-            if (may_add_copy(record, append)) {
-                possible_holders.insert(record.node);
-                is_change =
-                    record.is(NodeEventKind::InstallsSnapshot) || stores_append(world.servers[record.node], append);
-            } else if (possible_holders.contains(record.node) && may_remove_copy(event, append)) {
-                is_change = true;
-            }
-            if (is_change) last_change = event.number();
+            const bool changes_members = counts_members && record.node == append.leader && appends_configuration(event);
+            if (copies.track(event) || changes_members) last_change = event.number();
         }
     }
     return last_change;

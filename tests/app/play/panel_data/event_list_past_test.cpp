@@ -3,6 +3,7 @@
 
 #include <map>
 
+#include "tests/app/common_steps.h"
 #include "tests/app/play/random_lecturer.h"
 #include "tests/sweep.h"
 
@@ -23,6 +24,15 @@ std::vector<std::string> dated_titles(const app::Session& session) {
     for (const app::ListedEvent& line : lines_so_far(session))
         titles.push_back(std::to_string(line.at / sim::kMillisecond) + " " + line.sentences.front().title);
     return titles;
+}
+
+// Returns the time of the line that tells what has become of a command.
+sim::Time date_of_line(const app::Session& session, std::string_view command) {
+    for (const app::ListedEvent& line : lines_so_far(session)) {
+        if (line.fold_key != 0 && line.sentences.front().title.starts_with(command)) return line.at;
+    }
+    ADD_FAILURE() << "no line is about " << command;
+    return 0;
 }
 
 // The run is stepped event by event, so that no change between two looks at the list is missed.
@@ -77,7 +87,6 @@ TEST(EventListPast, lines_stay_and_keep_their_dates_in_random_sessions) {
 }
 
 TEST(EventListPast, a_second_election_does_not_replace_the_lines_of_the_first) {
-    constexpr sim::Time kMs = sim::kMillisecond;
     file::Scenario scenario = quiet_scenario(4);
     scenario.inputs = {{10 * kMs, sim::FireTimer{0}}, {11 * kMs, sim::FireTimer{3}}, {12 * kMs, sim::FireTimer{0}}};
     app::Session session(scenario);
@@ -85,6 +94,46 @@ TEST(EventListPast, a_second_election_does_not_replace_the_lines_of_the_first) {
     EXPECT_THAT(dated_titles(session),
                 testing::IsSupersetOf({"10 A becomes a candidate in term 1", "11 D becomes a candidate in term 1",
                                        "12 A becomes a candidate in term 2"}));
+}
+
+TEST(EventListPast, a_crash_that_loses_a_later_entry_does_not_date_the_line_of_an_earlier_one) {
+    file::Scenario scenario = quiet_scenario(3);
+    scenario.config.timing.disk = 5 * kMs;
+    scenario.inputs = {{10 * kMs, sim::FireTimer{0}},
+                       {100 * kMs, sim::Isolate{0}},
+                       {110 * kMs, sim::Request{1, 0, {raft::Op::Set, 7}}},
+                       {150 * kMs, sim::Request{2, 0, {raft::Op::Set, 8}}}};
+    app::Session session(scenario);
+    seek_to(session, 150 * kMs);
+    while (session.world().servers[0].node.log.last_index() < 2)
+        apply_and_settle(session, app::StepToNextEvent{});
+    const sim::Time date = date_of_line(session, "SET 7");
+    apply_and_settle(session, app::ApplyInputs{sim::Kill{0}});
+    ASSERT_EQ(session.world().servers[0].disk.log.last_index(), 1);
+    EXPECT_EQ(date_of_line(session, "SET 7"), date);
+}
+
+TEST(EventListPast, the_removal_of_another_entry_at_the_same_index_does_not_date_a_line) {
+    // A, B and D lead one after the other, and each appends its own entry 1. C gets that of B, and then that of D.
+    file::Scenario scenario = quiet_scenario(7);
+    scenario.config.timing.election = {10 * sim::kSecond, 20 * sim::kSecond};
+    scenario.inputs = {{10 * kMs, sim::FireTimer{0}},
+                       {100 * kMs, sim::Isolate{0}},
+                       {110 * kMs, sim::FireTimer{1}},
+                       {200 * kMs, sim::Partition{{0, 1, 1, 2, 2, 2, 2}}},
+                       {210 * kMs, sim::Request{1, 0, {raft::Op::Set, 7}}},
+                       {250 * kMs, sim::Request{2, 1, {raft::Op::Set, 8}}},
+                       {300 * kMs, sim::FireTimer{3}},
+                       {400 * kMs, sim::Partition{{0, 1, 2, 2, 3, 3, 3}}},
+                       {410 * kMs, sim::Request{3, 3, {raft::Op::Set, 9}}}};
+    app::Session session(scenario);
+    const auto term_of_entry_at_c = [&] { return session.world().servers[2].node.log.term_at(1); };
+    seek_to(session, 400 * kMs);
+    ASSERT_EQ(term_of_entry_at_c(), 2);
+    const sim::Time date = date_of_line(session, "SET 7");
+    seek_to(session, 500 * kMs);
+    ASSERT_EQ(term_of_entry_at_c(), 3);
+    EXPECT_EQ(date_of_line(session, "SET 7"), date);
 }
 
 TEST(EventListPast, copies_stand_above_the_crash_that_follows_them) {
