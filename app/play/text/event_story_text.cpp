@@ -77,7 +77,8 @@ StorySummary summary_of(const EventStory& story, const StorySummary& newest, con
         case EventStory::Kind::Election: return election_summary(story, newest, catalog);
         case EventStory::Kind::FutileElections:
             if (story.steps.size() == 1) return {newest.title, newest.tone, story.last_campaign_event};
-            if (story.candidates.empty()) break;
+            if (story.candidates.empty())
+                return {std::string(catalog.get("alike.votes_in_vain")), newest.tone, story.last_campaign_event};
             return {title("line.futile", story.candidates), Tone::Candidate, story.outcome_event};
         case EventStory::Kind::Repair:
             if (!story.overwritten.empty())
