@@ -90,7 +90,7 @@ class CopyTracker {
           holders_(skips_events ? raft::NodeSet::first(world.node_count()) : raft::NodeSet{append.leader}),
           leaders_with_entry_{{append.leader, append.entry.term}} {}
 
-    // Returns whether the event may be the one since which its node has, or lacks, the entry in `world`.
+    // Takes the next event. Returns true if it may have added a copy that `world` has, or removed one that it lacks.
     bool track(const history::RecordedEvent& event) {
         const history::Record& record = event.record;
         const bool is_holder = holders_.contains(record.node);
@@ -135,7 +135,7 @@ class CopyTracker {
         return includes_index(unsaved.first, unsaved.last);
     }
 
-    // These events do not say which entries they remove.
+    // The record of a snapshot or of a disk's lost entry does not say which entries the node has lost.
     static bool may_remove_index(const history::RecordedEvent& event) {
         return event.record.is(NodeEventKind::InstallsSnapshot) || restarts_with(event, sim::StorageFault::LostEntry);
     }
