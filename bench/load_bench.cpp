@@ -69,8 +69,8 @@ void load_why_not(benchmark::State& state) {
     using enum app::Tab;
     measure_actions(
         state, run_with_paused_node(),
-        {app::Select{render::NodeTarget{kPausedNode}}, app::ShowTab{Node}, app::ShowTab{Clients}, app::ShowTab{Rules},
-         app::ShowTab{Safety}, app::ShowTab{Why}, app::AskWhyNot{why::IsUpToDate{kPausedNode}},
+        {app::Select{render::NodeTarget{kPausedNode}}, app::ShowTab{Node}, app::ShowTab{Clients}, app::ShowTab{Roles},
+         app::ShowTab{Code}, app::ShowTab{Safety}, app::ShowTab{Why}, app::AskWhyNot{why::IsUpToDate{kPausedNode}},
          app::AskWhyNot{why::Leads{kPausedNode}}, app::StepToStop{true}},
         [](const sim::World& world) { return !world.servers[kPausedNode].backlog.empty(); });
 }

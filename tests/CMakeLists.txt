@@ -6,7 +6,7 @@ include(GoogleTest)
 add_library(source_folder STATIC source_folder.cpp)
 target_link_libraries(source_folder PUBLIC raftarium_options)
 target_compile_definitions(source_folder PRIVATE RAFTARIUM_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
-  RAFTARIUM_PROGRAM="$<TARGET_FILE:raftarium>")
+  RAFTARIUM_PROGRAM="$<TARGET_FILE:raftarium>" RAFTARIUM_PYTHON="${RAFTARIUM_PYTHON}")
 
 add_library(heap_size STATIC heap_size.cpp)
 target_link_libraries(heap_size PUBLIC raftarium_options)

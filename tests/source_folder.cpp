@@ -10,4 +10,8 @@ std::filesystem::path program_path() {
     return RAFTARIUM_PROGRAM;
 }
 
+std::filesystem::path python_path() {
+    return RAFTARIUM_PYTHON;
+}
+
 } // namespace tests

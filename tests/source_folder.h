@@ -1,5 +1,5 @@
-// The paths of the source tree and the built program. Tests read the bundled data and their golden files, and one
-// starts the program.
+// The paths of the source tree, the built program and Python. Tests read the bundled data and their golden files,
+// and a few start one of the two programs.
 #pragma once
 
 #include <filesystem>
@@ -8,5 +8,6 @@ namespace tests {
 
 std::filesystem::path source_folder();
 std::filesystem::path program_path();
+std::filesystem::path python_path();
 
 } // namespace tests

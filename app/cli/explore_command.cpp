@@ -5,13 +5,13 @@
 #include <csignal>
 
 #include "app/cli/counterexample_page.h"
+#include "app/cli/flaw_options.h"
 #include "app/cli/progress_line.h"
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
 #include "app/play/files/open_document.h"
 #include "app/play/text/flaw_text.h"
 #include "app/system/exit_code.h"
-#include "raft/core/join.h"
 #include "raft/lesson/condition_json.h"
 #include "raft/sim/capabilities.h"
 
@@ -40,22 +40,6 @@ struct ExploreOptions {
     std::string language = "en";
     bool table = false;
 };
-
-// Adds the flaws with these ids. Throws an OptionError if an id does not name a flaw of this Kind.
-template <class Kind>
-void add_flaws(explore::Flaws& flaws, std::string_view option, const std::vector<std::string>& ids) {
-    for (const std::string& id : ids) {
-        const std::optional<explore::Flaw> flaw = explore::find_flaw(id);
-        if (!flaw || !std::holds_alternative<Kind>(*flaw)) {
-            std::vector<std::string_view> known;
-            for (const explore::Flaw& other : explore::all_flaws()) {
-                if (std::holds_alternative<Kind>(other)) known.push_back(explore::id_of(other));
-            }
-            Argument{option, id}.reject("one of " + raft::join(known, ", "));
-        }
-        if (!explore::contains(flaws, *flaw)) explore::toggle(flaws, *flaw);
-    }
-}
 
 // Returns the search that the options ask for, or the exit code if their file cannot be used.
 std::variant<explore::Request, int> request_of(const ExploreOptions& options) {
@@ -159,22 +143,13 @@ int explore_cluster(const ExploreOptions& options) {
 void add_explore(Subcommand& program) {
     Subcommand& command = program.add_subcommand("explore", "Search all orders of events for a run that breaks Raft");
     auto& options = command.make_options<ExploreOptions>();
-    const auto add_list = [&](const char* name, const char* value_name, const char* help,
-                              std::vector<std::string>& ids) {
-        command.parser()
-            .add_option(name, ids, help)
-            ->type_name(value_name)
-            ->expected(1)
-            ->allow_extra_args(false)
-            ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
-    };
     command.option("FILE", "TEXT", "A scenario to continue (default: a new cluster)", options.file);
     command.option("--at", "MS", "The moment of FILE from which to search (default: its end)", options.at, as_time);
     command.option("--goal", "CONDITION", "A condition of a lesson to reach, as JSON (default: a violation)",
                    options.goal);
-    add_list("--off", "RULE", "Disable this rule", options.disabled_rules);
-    add_list("--mistake", "ID", "Let every node make this mistake", options.mistakes);
-    add_list("--fault", "ID", "Let nodes restart with this storage fault", options.faults);
+    add_flaw_option(command, "--off", "RULE", "Disable this rule", options.disabled_rules);
+    add_flaw_option(command, "--mistake", "ID", "Let every node make this mistake", options.mistakes);
+    add_flaw_option(command, "--fault", "ID", "Let nodes restart with this storage fault", options.faults);
     command.option("--nodes", "N", "Number of nodes (default: 3, then more)", options.nodes,
                    as_number<int, 1, raft::kMaxNodes>);
     command.option("--terms", "N", "The highest term (default: widened step by step)", options.terms,

@@ -10,6 +10,8 @@
 #include "app/framework/lesson_library.h"
 #include "app/framework/lesson_parts.h"
 #include "app/framework/text/languages.h"
+#include "app/play/code/listing.h"
+#include "app/play/lesson/lesson_focus.h"
 #include "app/play/lesson/lesson_page.h"
 #include "app/practice/assignment_files.h"
 #include "app/system/assets.h"
@@ -75,6 +77,22 @@ void check_tasks(lesson::CompiledLesson& checked) {
                       std::back_inserter(checked.defects));
 }
 
+// Adds a defect for each step that points at a line which the listing of its cluster does not have.
+void check_code_pointers(lesson::CompiledLesson& checked) {
+    const CodeLibrary library(find_assets().value_or(""));
+    for (std::size_t i = 0; i < checked.steps.size(); ++i) {
+        const lesson::PartPointer* pointer = pointer_at(checked.step(i), Panel::Code);
+        if (pointer == nullptr || pointer->line.empty()) continue;
+        const lesson::CompiledStep& step = checked.steps[i];
+        const sim::Config& config = checked.episodes[step.episode].config;
+        if (library.listing_for(sim::effective_options(config)).find_line_or_flaw(pointer->line)) continue;
+        checked.defects.push_back(
+            {i, lesson::name_of_step(checked.lesson, step.chapter, step.index_in_chapter) + ": point",
+             '"' + file::printable(pointer->line, 200) +
+                 "\" is not in this cluster's code, expected the id of a line in assets/code/raft.py"});
+    }
+}
+
 // Writes a line for each valid lesson to standard output, and one for each problem to standard error. Returns
 // kExitBadInput if a file is not a lesson, kExitCheckFailed if a lesson has errors.
 int check_lessons(const std::vector<std::string>& files) {
@@ -92,6 +110,7 @@ int check_lessons(const std::vector<std::string>& files) {
         show_progress("checking", i, lessons.size());
         lesson::CompiledLesson checked = lesson::check(std::move(lessons[i]));
         check_tasks(checked);
+        check_code_pointers(checked);
         check_glyphs(files[i], checked);
         if (report_lesson_errors(files[i], checked) == kExitCheckFailed) code = kExitCheckFailed;
         if (checked.defects.empty()) text += verdict_line(file::printable(files[i], 200), checked);

@@ -128,6 +128,7 @@ void add_film(Subcommand& program);
 void add_explain(Subcommand& program);
 void add_check(Subcommand& program);
 void add_explore(Subcommand& program);
+void add_code(Subcommand& program);
 void add_lab(Subcommand& program);
 void add_convert(Subcommand& program);
 void add_lesson(Subcommand& program);
@@ -136,8 +137,8 @@ void add_mark(Subcommand& program);
 void add_worksheet(Subcommand& program);
 void add_page(Subcommand& program);
 // In the order of --help.
-inline constexpr std::array kSubcommands{add_run,   add_shot,    add_steps,     add_film,    add_explain,
-                                         add_check, add_explore, add_lab,       add_convert, add_lesson,
-                                         add_logs,  add_mark,    add_worksheet, add_page};
+inline constexpr std::array kSubcommands{add_run,    add_shot,    add_steps, add_film,      add_explain,
+                                         add_check,  add_explore, add_code,  add_lab,       add_convert,
+                                         add_lesson, add_logs,    add_mark,  add_worksheet, add_page};
 
 } // namespace app

@@ -17,7 +17,8 @@ constexpr std::array kLayers{
 };
 
 // In the order of Panel. Only the first kHideablePanelCount can be hidden; the log table is hidden with the logs.
-constexpr std::array<std::string_view, 6> kPanels{"timeline", "inspector", "events", "top_bar", "request", "log_table"};
+constexpr std::array<std::string_view, 7> kPanels{"timeline", "inspector", "events", "top_bar",
+                                                  "request",  "log_table", "code"};
 constexpr std::size_t kHideablePanelCount = 3;
 
 constexpr auto kHideableNames = [] {

@@ -9,7 +9,7 @@
 
 namespace app {
 
-enum class Panel { Timeline, Inspector, Events, TopBar, Request, LogTable };
+enum class Panel { Timeline, Inspector, Events, TopBar, Request, LogTable, Code };
 
 lesson::PartNames lesson_parts();
 

@@ -9,14 +9,14 @@
 
 namespace app {
 
-// The views of the side panel. Its tab bar groups them: Events with Why, Node with Clients, and Rules with Safety.
+// The views of the side panel. Its tab bar groups them: Events with Why, and Node with Clients and Roles.
 // Logs is not a view of the panel, but stored settings and links may name it.
-enum class Tab : std::uint8_t { Events, Why, Node, Logs, Clients, Rules, Safety };
-inline constexpr int kTabCount = 7;
+enum class Tab : std::uint8_t { Events, Why, Node, Logs, Clients, Roles, Code, Safety };
+inline constexpr int kTabCount = 8;
 // In the order of Tab. These names must stay stable: files, links, control ids and catalog keys ("panel.NAME") use
 // them.
-inline constexpr std::array<std::string_view, kTabCount> kTabNames{"events",  "why",   "node",  "logs",
-                                                                   "clients", "rules", "safety"};
+inline constexpr std::array<std::string_view, kTabCount> kTabNames{"events",  "why",   "node", "logs",
+                                                                   "clients", "rules", "code", "safety"};
 constexpr std::string_view name_of(Tab tab) {
     return kTabNames[static_cast<std::size_t>(tab)];
 }
@@ -31,6 +31,7 @@ class TabSet {
     }
 
     constexpr void insert(Tab tab) { bits_ |= bit_of(tab); }
+    constexpr void erase(Tab tab) { bits_ &= ~bit_of(tab); }
     constexpr bool contains(Tab tab) const { return (bits_ & bit_of(tab)) != 0; }
     constexpr bool empty() const { return bits_ == 0; }
 

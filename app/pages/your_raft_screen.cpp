@@ -3,6 +3,7 @@
 #include <imgui_stdlib.h>
 
 #include "app/framework/ui/cards.h"
+#include "app/play/session/run_actions.h"
 #include "app/play/ui/play_state.h"
 #include "raft/sim/capabilities.h"
 
@@ -19,7 +20,8 @@ ScreenLayout YourRaftScreen::draw(const Style& style, const WindowContext& conte
         page_heading(style, "place.your-raft");
         topic_sections(style, context.course, topic(), actions);
         std::vector tools{tool_card(style, "trace.open", {ShowDialog{Dialog::Open}}),
-                          tool_card(style, "trace.paste", {Paste{}})};
+                          tool_card(style, "trace.paste", {Paste{}}),
+                          tool_card(style, "code.save", {SaveProgram{figure_2_options()}})};
         const bool is_last_run_imported = !sim::Capabilities(last_session(workspace()).world()).can_simulate();
         if (is_last_run_imported) tools.push_back(tool_card(style, "trace.last", {ShowRun{}}));
         card_grid(style, context.course, style.text("trace.yours"), tools, actions);

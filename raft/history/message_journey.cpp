@@ -103,6 +103,7 @@ class JourneyTracker final : public sim::StepObserver {
         }
         const raft::Effects& effects = report.effects;
         journey_.handling = {receiver_, node, effects.judgements, effects.refusal, effects.events, std::nullopt};
+        journey_.handling->sent = effects.messages;
         for (const raft::Message& sent : effects.messages) {
             if (is_reply_to(sent, message())) journey_.handling->reply = sent;
         }

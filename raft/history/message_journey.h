@@ -16,7 +16,8 @@ struct MessageHandling {
     std::vector<raft::Judgement> judgements; // all of the step, in order
     std::optional<raft::Judgement> refusal;  // see raft::Effects
     std::vector<raft::NodeEvent> events;
-    std::optional<raft::Message> reply; // it may still wait for a slow disk
+    std::optional<raft::Message> reply;   // it may still wait for a slow disk
+    std::vector<raft::Message> sent = {}; // all messages of the step, including the reply
 };
 
 struct MessageJourney {

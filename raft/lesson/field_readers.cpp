@@ -123,7 +123,8 @@ MessagePattern read_message_pattern(const Field& field, int nodes) {
 
 Pointer read_pointer(const Field& field, int nodes, const PartNames& parts) {
     const Fields fields(field);
-    fields.allow_only({"node", "ring", "value", "term", "votes", "log", "entry", "message", "link", "client", "panel"});
+    fields.allow_only(
+        {"node", "ring", "value", "term", "votes", "log", "entry", "message", "link", "client", "panel", "code"});
     const auto* members = field.present() ? std::get_if<file::JsonValue::Object>(&field.value()->value) : nullptr;
     if (members == nullptr || members->size() != 1) {
         field.problem().add(field.path(), "expected an object with exactly one key, what to point at");
@@ -136,6 +137,7 @@ Pointer read_pointer(const Field& field, int nodes, const PartNames& parts) {
     if (fields["message"].present()) return MessagesPointer{read_message_pattern(fields["message"], nodes)};
     if (fields["link"].present()) return read_link(fields["link"], nodes);
     if (fields["panel"].present()) return PartPointer{read_name(fields["panel"], parts.to_point_at)};
+    if (fields["code"].present()) return PartPointer{"code", fields["code"].text("the id of a line of the code")};
     return ClientPointer{static_cast<raft::ClientId>(fields["client"].integer(1, sim::kMaxClientId))};
 }
 

@@ -88,6 +88,7 @@ struct ClientPointer {
 };
 struct PartPointer { // a part of the user interface
     std::string name;
+    std::string line = {}; // in the part "code": the id of a line, or of a flaw for the line that it changes
     friend bool operator==(const PartPointer&, const PartPointer&) = default;
 };
 

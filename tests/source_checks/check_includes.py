@@ -45,7 +45,7 @@ APP = {
     "app/cli": [*BASE, "app/lab", "app/practice", "app/homework"],
 }
 # The subfolders of app/play, from the lowest to the highest. Each may include those before it.
-PLAY = ["text", "session", "panel_data", "lesson", "commands", "files",
+PLAY = ["text", "code", "session", "panel_data", "lesson", "commands", "files",
         "ui/shared", "ui/side_panel", "ui/stage", "ui/timeline", "ui/dialogs", "ui/lesson", "ui", "ui/feature"]
 for position, subfolder in enumerate(PLAY):
     APP[f"app/play/{subfolder}"] = APP["app/play"] + [f"app/play/{lower}" for lower in PLAY[:position]]

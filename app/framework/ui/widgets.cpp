@@ -143,6 +143,11 @@ float button_width(const Style& style, std::string_view label) {
     return std::max(text_width(visible_part(label)) + 2 * ImGui::GetStyle().FramePadding.x, style.touch_size);
 }
 
+void same_line_if_fits(float width) {
+    ImGui::SameLine();
+    if (ImGui::GetContentRegionAvail().x < width) ImGui::NewLine();
+}
+
 bool flat_button(const Style& style, const char* label) {
     push_button_colors(render::kNone, style.theme.sunken, style.theme.muted_text);
     const bool pressed = ImGui::Button(label, {button_width(style, label), 0});

@@ -69,6 +69,9 @@ float row_padding_y(const Style& style, float min_padding);
 // Returns the width of a button with this label, at least that of a touch target.
 float button_width(const Style& style, std::string_view label);
 
+// Continues the row if an item of this width fits into it.
+void same_line_if_fits(float width);
+
 // A separator between two groups of menu rows.
 void menu_separator();
 

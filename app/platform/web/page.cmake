@@ -1,6 +1,6 @@
 # The program as a page: index.html, raftarium.js, raftarium.wasm and raftarium.data. It has no command line.
 file(GLOB web CONFIGURE_DEPENDS platform/web/*.cpp)
-file(GLOB_RECURSE assets CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/assets/*.json*)
+file(GLOB_RECURSE assets CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/assets/*.json* ${PROJECT_SOURCE_DIR}/assets/code/*)
 add_executable(raftarium ${platform} ${web})
 target_link_libraries(raftarium PRIVATE app_ui imgui_opengl3)
 raftarium_keep_small(raftarium)

@@ -185,9 +185,9 @@ OpenedFile open_file(const std::string& path, Features features) {
     return opened;
 }
 
-void convert_to_lesson(OpenedFile& opened, const Languages& languages) {
+void convert_to_lesson(OpenedFile& opened, const Languages& languages, const CodeLibrary& code) {
     if (const auto* scenario = std::get_if<file::Scenario>(&opened))
-        opened = counterexample_lesson(*scenario, languages);
+        opened = counterexample_lesson(*scenario, languages, code);
 }
 
 OpenedFile open_text(std::string_view text, Features features) {

@@ -11,6 +11,7 @@
 
 #include "app/framework/feature.h"
 #include "app/framework/text/languages.h"
+#include "app/play/code/listing.h"
 #include "raft/file/import/trace_files.h"
 #include "raft/file/scenario/scenario.h"
 #include "raft/file/text/problem.h"
@@ -46,6 +47,6 @@ OpenedFile open_file(const std::string& path, Features features = {});
 OpenedFile open_text(std::string_view text, Features features = {});
 
 // Replaces a scenario that the explorer wrote by its lesson; see counterexample_lesson.
-void convert_to_lesson(OpenedFile& opened, const Languages& languages);
+void convert_to_lesson(OpenedFile& opened, const Languages& languages, const CodeLibrary& code);
 
 } // namespace app

@@ -59,7 +59,7 @@ std::variant<OpenedShareLink, file::Problem> open_link(std::string_view text, co
     OpenedFile opened;
     if (link.page.empty()) opened = path.empty() ? open_text(link.run, features) : open_file(path, features);
     if (const auto* problem = std::get_if<file::Problem>(&opened)) return link_problem(link, path, *problem);
-    if (link.run.empty() && !link.counterexample.empty()) convert_to_lesson(opened, languages);
+    if (link.run.empty() && !link.counterexample.empty()) convert_to_lesson(opened, languages, CodeLibrary(assets));
 
     // A file of tasks is a lesson with a step for each task.
     if (link.task && link.task->id != kAllTasks) link.step_id = link.task->id;

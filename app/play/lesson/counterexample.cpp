@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "app/framework/lesson_parts.h"
 #include "app/play/lesson/lesson_builder.h"
 #include "app/play/text/flaw_text.h"
 #include "raft/core/join.h"
@@ -51,6 +52,17 @@ void add_flawed_chapter(LessonBuilder& builder, const file::Scenario& scenario, 
                      story.run.known_until(0), kMoveSpeed);
 }
 
+// The listing cannot express every flaw.
+void point_at_changed_line(lesson::Step& step, const sim::Config& config, const CodeLibrary& code) {
+    const Listing& listing = code.listing_for(sim::effective_options(config));
+    for (const explore::Flaw& flaw : explore::flaws_of(config)) {
+        const std::string id(explore::id_of(flaw));
+        if (listing.conflict || !listing.find_line_or_flaw(id)) continue;
+        step.pointers.emplace_back(lesson::PartPointer{std::string(name_of(Panel::Code)), id});
+        return;
+    }
+}
+
 void add_correct_chapter(LessonBuilder& builder, const file::Scenario& scenario, const explore::Story& story,
                          const explore::Flaws& flaws) {
     const file::Scenario correct = explore::repaired(scenario);
@@ -90,7 +102,7 @@ std::string counterexample_id(const std::filesystem::path& assets, const std::st
 }
 
 lesson::CompiledLesson counterexample_lesson(const file::Scenario& scenario, const Languages& languages,
-                                             const explore::Explorer* explorer) {
+                                             const CodeLibrary& code, const explore::Explorer* explorer) {
     const explore::Flaws flaws = explore::flaws_of(scenario.config, scenario.inputs);
     const explore::Story story = explore::story_of(scenario);
     LessonBuilder builder(languages);
@@ -98,6 +110,7 @@ lesson::CompiledLesson counterexample_lesson(const file::Scenario& scenario, con
         builder.texts([&](const Catalog& catalog) { return counterexample_title(flaws, catalog); });
     builder.lesson().lesson.log_view = render::newest_index(story.run.history(0).newest_world()) > 0;
     add_flawed_chapter(builder, scenario, story, flaws, explorer);
+    point_at_changed_line(builder.lesson().lesson.chapters.back().steps.front(), scenario.config, code);
     add_correct_chapter(builder, scenario, story, flaws);
     return std::move(builder.lesson());
 }

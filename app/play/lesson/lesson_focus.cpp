@@ -22,12 +22,15 @@ bool has_log_table(const lesson::CompiledLesson& lesson) {
     if (lesson.lesson.log_view) return true;
     for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
         if (lesson.step(i).log_view || lesson.step(i).open || !lesson.step(i).keep_as.empty()) return true;
-        for (const lesson::Pointer& pointer : lesson.step(i).pointers) {
-            const auto* part = std::get_if<lesson::PartPointer>(&pointer);
-            if (part != nullptr && part->name == name_of(Panel::LogTable)) return true;
-        }
+        if (pointer_at(lesson.step(i), Panel::LogTable) != nullptr) return true;
     }
     return false;
+}
+
+// The Code tab stays for the whole chapter, so that the stage keeps its size.
+bool points_at_code(const lesson::Chapter& chapter) {
+    return std::ranges::any_of(chapter.steps,
+                               [](const lesson::Step& step) { return pointer_at(step, Panel::Code) != nullptr; });
 }
 
 // Returns the small pictures of logs that steps keep on the screen (Step::keep_as). A picture stays empty until its
@@ -60,13 +63,16 @@ LessonFocus visible_parts(const lesson::CompiledLesson& lesson, const lesson::Co
     if (is_visible(Panel::Events)) focus.tabs.insert(Tab::Events);
     if (is_visible(Panel::Inspector)) focus.tabs.insert(Tab::Node);
     if (is_visible(Panel::Inspector) && focus.layers.clients) focus.tabs.insert(Tab::Clients);
-    // The tabs Why, Rules and Safety cite the paper's summaries, which assume that roles, terms and logs are known.
+    // The tabs Why, Roles, Code and Safety cite the paper's summaries, which assume that roles, terms and logs are
+    // known.
     const bool knows_basics = focus.layers.roles && focus.layers.terms && focus.layers.logs;
     if (is_visible(Panel::Inspector) && knows_basics) {
         focus.tabs.insert(Tab::Why);
-        focus.tabs.insert(Tab::Rules);
+        focus.tabs.insert(Tab::Roles);
+        focus.tabs.insert(Tab::Code);
         focus.tabs.insert(Tab::Safety);
     }
+    if (points_at_code(lesson.lesson.chapters[compiled.chapter])) focus.tabs.insert(Tab::Code);
     return focus;
 }
 
@@ -112,6 +118,14 @@ void add_logs(LessonFocus& focus, const lesson::Step& content, const sim::World&
 
 } // namespace
 
+const lesson::PartPointer* pointer_at(const lesson::Step& step, Panel panel) {
+    for (const lesson::Pointer& pointer : step.pointers) {
+        const auto* part = std::get_if<lesson::PartPointer>(&pointer);
+        if (part != nullptr && part->name == name_of(panel)) return part;
+    }
+    return nullptr;
+}
+
 bool LessonFocus::points_at(Panel panel) const {
     return std::ranges::find(pointed_panels, panel) != pointed_panels.end();
 }
@@ -120,6 +134,7 @@ TabSet LessonFocus::pointed_tabs() const {
     TabSet result;
     if (points_at(Panel::Events)) result.insert(Tab::Events);
     if (points_at(Panel::Inspector)) result.insert(Tab::Node);
+    if (points_at(Panel::Code)) result.insert(Tab::Code);
     return result;
 }
 
@@ -135,6 +150,7 @@ LessonFocus focus_of(const lesson::CompiledLesson& lesson, std::size_t step, con
         for (raft::NodeId node = 0; node < world.node_count(); ++node)
             focus.pointed_spots.emplace_back(sim::PartTarget{node, sim::NodePart::Log});
     }
+    if (const lesson::PartPointer* code = pointer_at(content, Panel::Code)) focus.code_line = code->line;
     // Show the tabs that the lesson refers to, whichever tab the user had open.
     if (const TabSet tabs = focus.pointed_tabs(); !tabs.empty()) focus.tabs = tabs;
     focus.dim_rest = content.dim_rest;
@@ -151,6 +167,7 @@ LessonFocus question_focus_of(const lesson::CompiledLesson& lesson, std::size_t 
     LessonFocus focus = visible_parts(lesson, lesson.steps[step]);
     // The card of a message that has not been sent yet could give the answer away.
     if (focus.message >= world.network.next_id()) focus.message = 0;
+    focus.tabs.erase(Tab::Code); // it has the rule that the question asks for, and marks a flaw
     add_choice_targets(focus, *lesson.step(step).question);
     add_logs(focus, lesson.step(step), world);
     focus.step = subject_of(lesson, step);
@@ -168,6 +185,7 @@ LessonFocus focus_of(const LessonPlayer& lesson, const sim::World& world) {
     if (!lesson.expects_answer()) return focus_of(lesson.lesson(), lesson.step(), world);
     // The step is playing towards the answer to its question, which its pointers must not give away.
     LessonFocus focus = visible_parts(lesson.lesson(), lesson.compiled_step());
+    focus.tabs.erase(Tab::Code);
     add_logs(focus, lesson.content(), world);
     focus.step = subject_of(lesson.lesson(), lesson.step());
     focus.kept_logs = kept_logs_of(lesson.lesson(), lesson.step(), /*has_ended=*/false);

@@ -32,11 +32,15 @@ struct LessonFocus {
     bool request_box = true;
     TabSet tabs = TabSet::all(); // the side panel's tabs; the panel is hidden if there are none
     std::vector<Panel> pointed_panels;
+    std::string code_line; // that the step points at; see Listing::find_line_or_flaw()
 
     bool side_panel() const { return !tabs.empty(); }
     bool points_at(Panel panel) const;
     TabSet pointed_tabs() const;
 };
+
+// Returns null if the step does not point at the panel.
+const lesson::PartPointer* pointer_at(const lesson::Step& step, Panel panel);
 
 // Returns the focus of a step in this state of the world. It depends on the world because messages come and go.
 LessonFocus focus_of(const lesson::CompiledLesson& lesson, std::size_t step, const sim::World& world);

@@ -39,10 +39,10 @@ PanelData panel_data(PanelDataCache& cache, const Session& session, const ViewSt
     return data;
 }
 
-void add_tab_data(PanelData& data, Tab tab, PanelDataCache& cache, const Session& session, const ViewState& view_state,
-                  const render::Catalog& catalog, std::string_view language) {
+void add_tab_data(PanelData& data, const TabView& view, PanelDataCache& cache, const Session& session,
+                  const ViewState& view_state, const render::Catalog& catalog, std::string_view language) {
     const std::optional<raft::NodeId> node = view_state.selected_node();
-    switch (tab) {
+    switch (view.tab) {
         case Tab::Events:
         case Tab::Logs:
         case Tab::Clients: break;
@@ -59,8 +59,19 @@ void add_tab_data(PanelData& data, Tab tab, PanelDataCache& cache, const Session
             if (node && session.world().servers[*node].node.role == raft::Role::Candidate)
                 data.missing_votes = missing_votes(cache.why, session, *node, language, catalog);
             break;
-        case Tab::Rules:
-            data.roles = roles_data(session.past().history(), session.now(), node, catalog);
+        case Tab::Roles: data.roles = roles_data(session.past().history(), session.now(), node, catalog); break;
+        case Tab::Code: {
+            const CodeRequest request{
+                .chosen_node = view_state.code_node,
+                .line = view.is_arranged_by_user ? view_state.code_line : std::string(view.pointed_line),
+                .is_pointed_at = !view.is_arranged_by_user,
+                .selected_node = node,
+                .shows_all = view_state.shows_all_code && view.is_arranged_by_user,
+                .every_message = view_state.minor_events};
+            const history::MessageJourney* message = data.message_card != nullptr ? cache.message.journey() : nullptr;
+            data.code = &cache.code.update(view.code_library, session, message, request, catalog, language);
+            data.code_version = cache.code.version();
+            if (!view.is_arranged_by_user || (!view_state.has_rule_page() && !request.shows_all)) break;
             data.rules = rules_data(session.past().history(),
                                     {.now = session.now(),
                                      .node = node,
@@ -69,6 +80,7 @@ void add_tab_data(PanelData& data, Tab tab, PanelDataCache& cache, const Session
                                      .to = view_state.visible_to},
                                     catalog);
             break;
+        }
     }
 }
 

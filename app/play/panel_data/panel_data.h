@@ -9,6 +9,7 @@
 
 #include "app/play/panel_data/branch_data.h"
 #include "app/play/panel_data/caption_track.h"
+#include "app/play/panel_data/code_data.h"
 #include "app/play/panel_data/event_list_data.h"
 #include "app/play/panel_data/message_data.h"
 #include "app/play/panel_data/rules_data.h"
@@ -33,7 +34,9 @@ struct PanelData {
     const std::vector<TrialResult>* trials = nullptr; // what-if branches that would have changed the outcome
     std::span<const ReasonText> missing_votes;        // of the candidate in the Node tab
     bool trials_running = false;                      // more of them are still being simulated
-    std::optional<RulesData> rules;
+    const CodeData* code = nullptr;
+    std::uint64_t code_version = 0; // changes with the code
+    std::optional<RulesData> rules; // if the Code tab shows a rule, or all the code
     std::optional<RolesData> roles;
     const Comparison* comparison = nullptr; // with another branch, while the user is comparing
     render::Timeline comparison_timeline;
@@ -50,6 +53,7 @@ struct PanelDataCache {
     TimelineCardCache timeline_card;
     SafetyCache safety;
     WhyCache why;
+    CodeCache code;
     ComparisonCache comparison;
     MessageData message;
     VariablesCache variables;
@@ -64,7 +68,14 @@ struct PanelView {
 // Leaves out the contents of the tabs, because the layout decides which of them is open, and depends on the rest.
 PanelData panel_data(PanelDataCache& cache, const Session& session, const ViewState& view_state, const PanelView& view,
                      const render::Catalog& catalog, std::string_view language);
-void add_tab_data(PanelData& data, Tab tab, PanelDataCache& cache, const Session& session, const ViewState& view_state,
-                  const render::Catalog& catalog, std::string_view language);
+
+struct TabView {
+    Tab tab{};
+    const CodeLibrary& code_library;
+    std::string_view pointed_line;   // of the listing, by a lesson
+    bool is_arranged_by_user = true; // see RunPolicy::arranges_panels
+};
+void add_tab_data(PanelData& data, const TabView& view, PanelDataCache& cache, const Session& session,
+                  const ViewState& view_state, const render::Catalog& catalog, std::string_view language);
 
 } // namespace app

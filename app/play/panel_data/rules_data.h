@@ -1,4 +1,4 @@
-// The data for the Rules and Safety tabs: the paper's roles, rules and properties as they apply to a run.
+// The data for the Roles, Code and Safety tabs: the paper's roles, rules and properties as they apply to a run.
 #pragma once
 
 #include <array>
@@ -39,7 +39,7 @@ struct RulesView {
     sim::Time to = 0;
 };
 
-// The data for the summary of Figure 2: how often each rule was applied up to the current time, the latest decision of
+// The data for the page of a rule: how often each rule was applied up to the current time, the latest decision of
 // the expanded rule, and its occurrences on the timeline.
 struct RulesData {
     std::optional<raft::NodeId> node;

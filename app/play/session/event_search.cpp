@@ -4,6 +4,7 @@
 #include <type_traits>
 #include <utility>
 
+#include "app/play/code/line_search.h"
 #include "app/play/session/request_form.h"
 #include "raft/core/reflection.h"
 #include "raft/history/replay.h"
@@ -44,10 +45,18 @@ bool is_match(const SearchTarget& target, const history::RecordedEvent& event) {
 
 } // namespace
 
-std::vector<sim::Position> positions_of_matches(const SearchTarget& target, const history::History& history,
-                                                sim::Time at) {
+std::vector<sim::Position> positions_of_matches(const SearchTarget& target, const history::Run& run,
+                                                history::BranchTime time) {
+    const history::History& history = run.history(time.branch);
+    const sim::Time at = time.at;
     std::vector<sim::Position> positions;
     if (history.stops().actions_at(at) == 0) return positions;
+    if (const auto* line = std::get_if<LineExecuted>(&target)) {
+        for (const NodeStep& step : steps_between(run, time.branch, {at, at})) {
+            if (executes_line(*line->library, step, line->id)) positions.push_back(history.position_of(step.cause));
+        }
+        return positions;
+    }
     for (const history::RecordedEvent& event : history.events(at, at)) {
         if (is_match(target, event)) positions.push_back(history.position_of(event.number()));
     }
@@ -98,6 +107,10 @@ std::optional<sim::Time> EventSearch::ConditionWatch::match_time(const sim::Worl
     return lesson::holds(condition, {world, counter}) ? std::optional(world.now) : std::nullopt;
 }
 
+std::optional<sim::Time> EventSearch::LineWatch::match_time(const sim::World& world, sim::Time) const {
+    return *executed ? std::optional(world.now) : std::nullopt;
+}
+
 EventSearch::Watch EventSearch::watch_for(const SearchTarget& target, const sim::World& initial,
                                           const sim::World& world) {
     return std::visit(raft::Overloaded{
@@ -111,6 +124,13 @@ EventSearch::Watch EventSearch::watch_for(const SearchTarget& target, const sim:
                               ConditionWatch watch{condition};
                               watch.counter.listen_for(condition);
                               return watch;
+                          },
+                          [&](const LineExecuted& line) -> Watch {
+                              const auto executed = std::make_shared<bool>(false);
+                              const auto check = [executed, line](NodeStep&& step) {
+                                  *executed = *executed || executes_line(*line.library, step, line.id);
+                              };
+                              return LineWatch{executed, StepRecorder(world, check)};
                           },
                       },
                       target);
@@ -141,7 +161,7 @@ EventSearch::Status EventSearch::advance_with(AnyWatch& watch, std::uint64_t eve
         const sim::Time next = cursor_.next_time(inputs);
         quiescent_ = next == sim::kNever;
         if (next > latest_) return Status::NotFound;
-        if (!cursor_.play_some(inputs, next, events, sim::Listener(watch))) break;
+        if (!cursor_.play_some(inputs, next, events, listener_of(watch))) break;
         at_ = std::max(from_, next);
         if (next <= from_) continue;
         if (const std::optional<sim::Time> time = watch.match_time(cursor_.world(), from_)) {

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "app/framework/overlays.h"
+#include "app/play/code/node_step.h"
 #include "app/play/session/session_actions.h"
 #include "raft/check/verdict.h"
 #include "raft/history/highlights.h"
@@ -85,9 +86,21 @@ class EventSearch {
         void operator()(const sim::World& world, const sim::TraceEvent& event) { counter(world, event); }
         std::optional<sim::Time> match_time(const sim::World& world, sim::Time from) const;
     };
-    using Watch = std::variant<HighlightWatch, MessageWatch, RuleWatch, SafetyWatch, ConditionWatch>;
+    struct LineWatch {
+        std::shared_ptr<bool> executed; // the recorder sets it, wherever the watch has been moved
+        StepRecorder recorder;
+
+        std::optional<sim::Time> match_time(const sim::World& world, sim::Time from) const;
+    };
+    using Watch = std::variant<HighlightWatch, MessageWatch, RuleWatch, SafetyWatch, ConditionWatch, LineWatch>;
 
     static Watch watch_for(const SearchTarget& target, const sim::World& initial, const sim::World& world);
+
+    template <class AnyWatch>
+    static sim::Listener listener_of(AnyWatch& watch) {
+        return sim::Listener(watch);
+    }
+    static sim::Listener listener_of(LineWatch& watch) { return watch.recorder.listener(); }
 
     template <class AnyWatch>
     Status advance_with(AnyWatch& watch, std::uint64_t events);
@@ -106,8 +119,8 @@ class EventSearch {
 
 // A search finds a time. If the user has acted then, this returns the positions of that time at which the target's
 // events happen, in order. It is empty for a condition or a violation, which are judged at the end of a time.
-std::vector<sim::Position> positions_of_matches(const SearchTarget& target, const history::History& history,
-                                                sim::Time at);
+std::vector<sim::Position> positions_of_matches(const SearchTarget& target, const history::Run& run,
+                                                history::BranchTime time);
 
 // The form for "run until …": the condition as the user chose it.
 struct RunUntilForm {

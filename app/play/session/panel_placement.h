@@ -15,12 +15,6 @@ struct PanelPlacement {
     bool card_hides_panel = false;         // the card of a message takes the side panel's place
     bool card_hides_request_box = false;
     bool offers_next_item = false; // a button on the stage leads to the next item of the course
-
-    // Returns the tab that the side panel shows when the user has chosen `chosen`, or nullopt if it is closed.
-    std::optional<Tab> open_tab(Tab chosen) const {
-        if (tabs.empty() || (is_collapsed && !is_revealed)) return std::nullopt;
-        return tabs.or_first(chosen);
-    }
 };
 
 } // namespace app

@@ -54,6 +54,9 @@ struct ShowWhatBreaks {
     bool from_here = false; // the counterexample continues the open run
 };
 struct CancelSearch {};
+struct ShowRunWithLine { // Opens a run at a moment in which a node executes this line of the listing.
+    std::string id;
+};
 
 // --- Saving and exporting ---
 
@@ -70,11 +73,14 @@ struct SaveSlides {   // Saves a picture of each stop in the range, or of each s
     std::string path; // a folder, or a name that ends in .zip
     sim::Range range = {};
 };
+struct SaveProgram { // Offers the listing of a cluster with these options as a Python file.
+    raft::Options options;
+};
 struct ReadLesson {}; // Opens or saves the reading page of the lesson.
 
 using RunAction = std::variant<ShowRun, CreateCluster, PlayOn, OpenPausedRun, WatchRun, WatchLesson, ContinueLastRun,
                                ContinueEarlierRun, ReplayWithRuleToggled, ReplayWithFlaws, ShowWhatBreaks, CancelSearch,
-                               CopyRun, RecordFilm, StopFilm, SaveSlides, ReadLesson>;
+                               ShowRunWithLine, CopyRun, RecordFilm, StopFilm, SaveSlides, SaveProgram, ReadLesson>;
 template <AlternativeOf<RunAction> T>
 inline constexpr bool kIsAction<T> = true;
 

@@ -37,8 +37,16 @@ struct PropertyViolated { // one of the five properties of Figure 3 is violated
     friend bool operator==(const PropertyViolated&, const PropertyViolated&) = default;
 };
 
+class CodeLibrary;
+struct LineExecuted { // a node executes this line of the listing
+    std::string id;
+    const CodeLibrary* library = nullptr; // it must outlive the search
+    friend bool operator==(const LineExecuted&, const LineExecuted&) = default;
+};
+
 // The targets that the user can seek to, other than the next row of the event list.
-using SearchTarget = std::variant<history::EventKind, MessageTo, RuleApplied, PropertyViolated, lesson::Condition>;
+using SearchTarget =
+    std::variant<history::EventKind, MessageTo, RuleApplied, PropertyViolated, lesson::Condition, LineExecuted>;
 
 struct PlayOrPause {};
 struct StepToNextEvent {};

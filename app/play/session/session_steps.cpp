@@ -43,6 +43,8 @@ Notice not_found_notice(const SearchTarget& target, std::string_view direction, 
         if (applied->node) node = names.of(*applied->node);
     }
     if (std::holds_alternative<PropertyViolated>(target)) kind_name = "property";
+    if (const auto* line = std::get_if<LineExecuted>(&target))
+        return {.key = "sought.none_line", .values = {{"time", seconds_text(within, 0)}}, .subject = *line};
     return {.key = "sought." + std::string(direction) + "_" + kind_name,
             .values = {{"time", seconds_text(within, 0)}, {"node", node}}};
 }
@@ -264,7 +266,7 @@ Session::Result Session::handle(const SeekForward& action) {
         empty_counter.listen_for(*condition);
         if (lesson::holds(*condition, {world_, empty_counter})) return Notice{.key = "sought.already", .values = {}};
     }
-    for (const sim::Position match : positions_of_matches(action.target, history(), now_)) {
+    for (const sim::Position match : positions_of_matches(action.target, run_, branch_time())) {
         if (match <= position()) continue;
         step_to(match);
         return {};
@@ -279,12 +281,12 @@ Session::Result Session::handle(const SeekForward& action) {
 Session::Result Session::handle(const SeekBackward& action) {
     set_playing(false);
     const auto target = std::visit([](const auto& alternative) -> SearchTarget { return alternative; }, action.target);
-    std::vector<sim::Position> matches = positions_of_matches(target, history(), now_);
+    std::vector<sim::Position> matches = positions_of_matches(target, run_, branch_time());
     std::erase_if(matches, [&](sim::Position match) { return match > position() || is_at(match); });
     if (matches.empty()) {
         const std::optional<sim::Time> found = std::visit(LastOccurrence{history(), now_}, action.target);
         if (!found) return not_found_notice(target, "earlier", kMessageHorizon, world_.config.names);
-        matches = positions_of_matches(target, history(), *found);
+        matches = positions_of_matches(target, run_, {branch_, *found});
         if (matches.empty()) matches.emplace_back(*found);
     }
     go_to(matches.back());
@@ -298,11 +300,11 @@ void Session::continue_search() {
     const EventSearch search = std::get<EventSearch>(std::exchange(activity_, Playback{}));
     if (status == EventSearch::Status::NotFound) {
         // "Nothing happens" is more informative than "this event does not happen".
-        const bool quiet = search.is_quiescent() && search.at() == search.from();
-        pending_notice_ = quiet ? Notice{.key = "keys.why_quiet", .values = {}} : search.not_found_notice();
+        pending_notice_ = search.not_found_notice();
+        if (search.is_quiescent() && search.at() == search.from()) pending_notice_->key = "keys.why_quiet";
     } else if (search.immediate()) {
         simulate_until(search.at());
-        const std::vector<sim::Position> matches = positions_of_matches(search.target(), history(), search.at());
+        const std::vector<sim::Position> matches = positions_of_matches(search.target(), run_, {branch_, search.at()});
         step_to(matches.empty() ? search.at() : matches.front());
     } else {
         activity_ = Playback{.is_playing = true, .pause_at = search.at()};

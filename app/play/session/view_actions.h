@@ -95,8 +95,19 @@ struct ToggleMinorEvents {}; // Shows or hides minor events, such as heartbeats,
 struct ToggleEventExpanded { // shows or hides the parts of an event in the list
     std::uint64_t number = 0;
 };
-struct ToggleRuleExpanded { // shows or hides the details of a rule of Figure 2, and its uses on the timeline
-    raft::Rule rule{};
+struct ShowCodeOf { // The Code tab shows the step of this node, until the time changes.
+    raft::NodeId node = 0;
+};
+struct SelectCodeLine { // The Code tab shows and explains this line. An empty name selects none.
+    std::string name;   // see Listing::find_line_or_flaw()
+};
+struct ShowAllCode { // Shows the whole listing, or only the methods that have run.
+    bool visible = true;
+};
+// Opens the Code tab's page about a line and its rule, or about a rule alone. Without either, it returns to the code.
+struct ExpandCodeLine {
+    std::string id = {};
+    std::optional<raft::Rule> rule = {}; // the timeline shows its uses
 };
 struct TogglePropertyExpanded { // shows or hides the details of a property of Figure 3
     check::Property property{};
@@ -139,13 +150,13 @@ struct HoldRequest { // Keeps a request to a node back while lacks_leader() is t
     RequestForm form;
 };
 
-using ViewAction =
-    std::variant<Select, CloseActionCard, ToggleSelected, SelectNodes, Hover, OpenMenu, ShowTab, AskWhyNot,
-                 ExplainEvent, ShowNextTab, PressedKey, FocusRequestBox, FocusNextPart, LeaveKeyboardFocus,
-                 ShowTimeRange, FilterLane, ShowHeartbeats, ShowAllMessages, ShowLogsFrom, ToggleMinorEvents,
-                 ToggleEventExpanded, ToggleRuleExpanded, TogglePropertyExpanded, RememberStepKind, ClosePanel,
-                 DismissHint, ZoomToNode, Compare, SelectNext, HideClients, ShowAllClients, SetLineTool, RequestForm,
-                 HoldRequest, ShowLogTable, ToggleVariables, OpenMessage, ScrollLessonCard>;
+using ViewAction = std::variant<Select, CloseActionCard, ToggleSelected, SelectNodes, Hover, OpenMenu, ShowTab,
+                                AskWhyNot, ExplainEvent, ShowNextTab, PressedKey, FocusRequestBox, FocusNextPart,
+                                LeaveKeyboardFocus, ShowTimeRange, FilterLane, ShowHeartbeats, ShowAllMessages,
+                                ShowLogsFrom, ToggleMinorEvents, ToggleEventExpanded, ShowCodeOf, SelectCodeLine,
+                                ShowAllCode, ExpandCodeLine, TogglePropertyExpanded, RememberStepKind, ClosePanel,
+                                DismissHint, ZoomToNode, Compare, SelectNext, HideClients, ShowAllClients, SetLineTool,
+                                RequestForm, HoldRequest, ShowLogTable, ToggleVariables, OpenMessage, ScrollLessonCard>;
 template <AlternativeOf<ViewAction> T>
 inline constexpr bool kIsAction<T> = true;
 

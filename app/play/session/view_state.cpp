@@ -125,16 +125,6 @@ raft::NodeSet toggled(raft::NodeSet nodes, raft::NodeId node) {
     return nodes;
 }
 
-// Expands the item, or collapses it if it is the expanded one.
-template <class Item>
-void toggle_expanded_item(std::optional<Item>& expanded, Item item) {
-    if (expanded == item) {
-        expanded.reset();
-    } else {
-        expanded = item;
-    }
-}
-
 // Selects the nodes. The panels describe one of them: `newest` if given, or else the previously selected node if it is
 // still among them.
 void select(ViewState& view_state, raft::NodeSet nodes, std::optional<raft::NodeId> newest) {
@@ -157,126 +147,132 @@ ShowTimeRange full_time_range(const Session& session) {
 }
 
 void apply(ViewState& view_state, const ViewAction& action, const PanelPlacement& panels) {
-    std::visit(
-        raft::Overloaded{
-            [&](const Select& select) {
-                view_state.selected = select.target;
-                view_state.explained_event = 0;
-                view_state.selected_in = select.picture;
-                view_state.card_open = select.opens_card;
-                view_state.multi_selection = {};
-                // Scroll the log table to a selected entry, unless the user has just clicked it there.
-                const bool entry = select.target && std::holds_alternative<render::EntryTarget>(*select.target);
-                if (entry && !select.opens_card) view_state.logs_from = 0;
-            },
-            [&](CloseActionCard) { view_state.card_open = false; },
-            [&](const OpenMessage& open) { set_open_message(view_state, open); },
-            [&](const ToggleSelected& toggle) {
-                const raft::NodeSet nodes = toggled(view_state.selected_nodes(), toggle.node);
-                const bool added = nodes.contains(toggle.node);
-                select(view_state, nodes, added ? std::optional(toggle.node) : std::nullopt);
-            },
-            [&](const SelectNodes& added) {
-                select(view_state, view_state.selected_nodes().union_with(added.nodes), {});
-            },
-            [&](const Hover& hover) {
-                // The mouse moved to another picture, which has already reported its own hover.
-                if (!hover.target && hover.picture != view_state.hovered_in) return;
-                view_state.hovered_in = hover.picture;
-                view_state.hovered = hover.target;
-                view_state.hovered_for = 0;
-            },
-            [&](const OpenMenu& menu) {
-                view_state.menu = menu;
-                view_state.card_open = false;
-                view_state.requests.opens_menu = true;
-            },
-            [&](const ShowTab& show) {
-                view_state.tab = show.tab;
-                // The hovered text disappears with the previous tab.
-                if (view_state.hovered_in == Picture::Side) view_state.hovered.reset();
-                reveal_panel(view_state, panels);
-            },
-            [&](const AskWhyNot& ask) {
-                view_state.question = ask.claim;
-                ++view_state.question_count;
-                view_state.question_entry.reset();
-                view_state.tab = Tab::Why;
-                reveal_panel(view_state, panels);
-                view_state.panel_revealed = true; // a lesson may hide the tab even in a large window
-            },
-            [&](const ExplainEvent& event) { view_state.explained_event = event.number; },
-            [&](ShowNextTab) { show_next_tab(view_state, panels); },
-            [&](ClosePanel) { view_state.panel_revealed = false; },
-            [&](const PressedKey& pressed) {
-                view_state.pressed_key = pressed;
-                view_state.seconds_since_key_press = 0;
-            },
-            [&](const ScrollLessonCard& scroll) { view_state.requests.lesson_card_lines += scroll.lines; },
-            [&](FocusRequestBox) {
-                if (panels.card_hides_request_box) view_state.exchange.clear();
-                view_state.requests.focuses_request_box = true;
-                view_state.request_revealed = true;
-                if (!panels.panel_and_request_box_fit) view_state.panel_revealed = false;
-            },
-            [&](FocusNextPart) {
-                view_state.keyboard_focus = true;
-                view_state.requests.focus = FrameRequests::Focus::NextPart;
-            },
-            [&](LeaveKeyboardFocus) { view_state.keyboard_focus = false; },
-            [&](const ShowTimeRange& range) { set_time_range(view_state, range); },
-            [&](const FilterLane& lane) {
-                raft::NodeSet& nodes = view_state.message_filter.nodes;
-                nodes = toggled(nodes, lane.node);
-            },
-            [&](const ShowHeartbeats& show) { view_state.message_filter.show_heartbeats = show.visible; },
-            [&](ShowAllMessages) { view_state.message_filter = {}; },
-            [&](const ShowLogTable& show) {
-                view_state.log_table = show.visible;
-                if (!show.visible) set_open_message(view_state, {}); // the card needs the table
-            },
-            [&](ToggleVariables) {
-                view_state.shows_variables = !view_state.shows_variables || !panels.has_log_table;
-                if (!panels.has_log_table) view_state.log_table = true;
-            },
-            [&](const ShowLogsFrom& show) { view_state.logs_from = show.index; },
-            [&](ToggleMinorEvents) { view_state.minor_events = !view_state.minor_events; },
-            [&](const ToggleEventExpanded& toggle) {
-                const bool was_expanded = view_state.expanded.erase(toggle.number) > 0;
-                if (!was_expanded) view_state.expanded.insert(toggle.number);
-            },
-            [&](const ToggleRuleExpanded& toggle) { toggle_expanded_item(view_state.expanded_rule, toggle.rule); },
-            [&](const TogglePropertyExpanded& toggle) {
-                toggle_expanded_item(view_state.expanded_property, toggle.property);
-            },
-            [&](const RememberStepKind& step) { view_state.step_kind = step.kind; },
-            [&](const ZoomToNode& zoom) {
-                const bool zooms_out = !zoom.node || view_state.zoomed_node == zoom.node;
-                view_state.zoomed_node = zooms_out ? std::nullopt : zoom.node;
-                view_state.card_open = false; // it would stay where the node was
-            },
-            [&](const Compare& compare) {
-                view_state.compared_branch = compare.branch;
-                if (compare.branch) view_state.exchange.clear();
-                // A selected message belonged only to the other branch.
-                if (view_state.selected_in == Picture::ComparisonStage && is_message(view_state.selected))
-                    view_state.selected.reset();
-            },
-            [&](const SelectNext& next) { view_state.selected_next = next.input; },
-            [&](DismissHint) { view_state.hint_closed = true; },
-            [&](const HideClients& hide) {
-                view_state.hidden_clients.insert(view_state.hidden_clients.end(), hide.clients.begin(),
-                                                 hide.clients.end());
-            },
-            [&](ShowAllClients) { view_state.hidden_clients.clear(); },
-            [&](const SetLineTool& set) { view_state.line_tool = set.tool; },
-            [&](const HoldRequest& hold) {
-                view_state.held_requests.push_back(hold.form);
-                view_state.is_hold_newest = true;
-            },
-            [&](const RequestForm& form) { view_state.request_form = form; },
-        },
-        action);
+    std::visit(raft::Overloaded{
+                   [&](const Select& select) {
+                       view_state.selected = select.target;
+                       view_state.explained_event = 0;
+                       view_state.selected_in = select.picture;
+                       view_state.card_open = select.opens_card;
+                       view_state.multi_selection = {};
+                       // Scroll the log table to a selected entry, unless the user has just clicked it there.
+                       const bool entry = select.target && std::holds_alternative<render::EntryTarget>(*select.target);
+                       if (entry && !select.opens_card) view_state.logs_from = 0;
+                   },
+                   [&](CloseActionCard) { view_state.card_open = false; },
+                   [&](const OpenMessage& open) { set_open_message(view_state, open); },
+                   [&](const ToggleSelected& toggle) {
+                       const raft::NodeSet nodes = toggled(view_state.selected_nodes(), toggle.node);
+                       const bool added = nodes.contains(toggle.node);
+                       select(view_state, nodes, added ? std::optional(toggle.node) : std::nullopt);
+                   },
+                   [&](const SelectNodes& added) {
+                       select(view_state, view_state.selected_nodes().union_with(added.nodes), {});
+                   },
+                   [&](const Hover& hover) {
+                       // The mouse moved to another picture, which has already reported its own hover.
+                       if (!hover.target && hover.picture != view_state.hovered_in) return;
+                       view_state.hovered_in = hover.picture;
+                       view_state.hovered = hover.target;
+                       view_state.hovered_for = 0;
+                   },
+                   [&](const OpenMenu& menu) {
+                       view_state.menu = menu;
+                       view_state.card_open = false;
+                       view_state.requests.opens_menu = true;
+                   },
+                   [&](const ShowTab& show) {
+                       view_state.tab = show.tab;
+                       // The hovered text disappears with the previous tab.
+                       if (view_state.hovered_in == Picture::Side) view_state.hovered.reset();
+                       reveal_panel(view_state, panels);
+                   },
+                   [&](const AskWhyNot& ask) {
+                       view_state.question = ask.claim;
+                       ++view_state.question_count;
+                       view_state.question_entry.reset();
+                       view_state.tab = Tab::Why;
+                       reveal_panel(view_state, panels);
+                       view_state.panel_revealed = true; // a lesson may hide the tab even in a large window
+                   },
+                   [&](const ExplainEvent& event) { view_state.explained_event = event.number; },
+                   [&](ShowNextTab) { show_next_tab(view_state, panels); },
+                   [&](ClosePanel) { view_state.panel_revealed = false; },
+                   [&](const PressedKey& pressed) {
+                       view_state.pressed_key = pressed;
+                       view_state.seconds_since_key_press = 0;
+                   },
+                   [&](const ScrollLessonCard& scroll) { view_state.requests.lesson_card_lines += scroll.lines; },
+                   [&](FocusRequestBox) {
+                       if (panels.card_hides_request_box) view_state.exchange.clear();
+                       view_state.requests.focuses_request_box = true;
+                       view_state.request_revealed = true;
+                       if (!panels.panel_and_request_box_fit) view_state.panel_revealed = false;
+                   },
+                   [&](FocusNextPart) {
+                       view_state.keyboard_focus = true;
+                       view_state.requests.focus = FrameRequests::Focus::NextPart;
+                   },
+                   [&](LeaveKeyboardFocus) { view_state.keyboard_focus = false; },
+                   [&](const ShowTimeRange& range) { set_time_range(view_state, range); },
+                   [&](const FilterLane& lane) {
+                       raft::NodeSet& nodes = view_state.message_filter.nodes;
+                       nodes = toggled(nodes, lane.node);
+                   },
+                   [&](const ShowHeartbeats& show) { view_state.message_filter.show_heartbeats = show.visible; },
+                   [&](ShowAllMessages) { view_state.message_filter = {}; },
+                   [&](const ShowLogTable& show) {
+                       view_state.log_table = show.visible;
+                       if (!show.visible) set_open_message(view_state, {}); // the card needs the table
+                   },
+                   [&](ToggleVariables) {
+                       view_state.shows_variables = !view_state.shows_variables || !panels.has_log_table;
+                       if (!panels.has_log_table) view_state.log_table = true;
+                   },
+                   [&](const ShowLogsFrom& show) { view_state.logs_from = show.index; },
+                   [&](ToggleMinorEvents) { view_state.minor_events = !view_state.minor_events; },
+                   [&](const ToggleEventExpanded& toggle) {
+                       const bool was_expanded = view_state.expanded.erase(toggle.number) > 0;
+                       if (!was_expanded) view_state.expanded.insert(toggle.number);
+                   },
+                   [&](const ShowCodeOf& show) { view_state.code_node = show.node; },
+                   [&](const SelectCodeLine& select) { view_state.code_line = select.name; },
+                   [&](const ShowAllCode& show) { view_state.shows_all_code = show.visible; },
+                   [&](const ExpandCodeLine& expand) {
+                       view_state.expanded_line = expand.id;
+                       view_state.expanded_rule = expand.rule;
+                   },
+                   [&](const TogglePropertyExpanded& toggle) {
+                       const bool was_expanded = view_state.expanded_property == toggle.property;
+                       view_state.expanded_property = was_expanded ? std::nullopt : std::optional(toggle.property);
+                   },
+                   [&](const RememberStepKind& step) { view_state.step_kind = step.kind; },
+                   [&](const ZoomToNode& zoom) {
+                       const bool zooms_out = !zoom.node || view_state.zoomed_node == zoom.node;
+                       view_state.zoomed_node = zooms_out ? std::nullopt : zoom.node;
+                       view_state.card_open = false; // it would stay where the node was
+                   },
+                   [&](const Compare& compare) {
+                       view_state.compared_branch = compare.branch;
+                       if (compare.branch) view_state.exchange.clear();
+                       // A selected message belonged only to the other branch.
+                       if (view_state.selected_in == Picture::ComparisonStage && is_message(view_state.selected))
+                           view_state.selected.reset();
+                   },
+                   [&](const SelectNext& next) { view_state.selected_next = next.input; },
+                   [&](DismissHint) { view_state.hint_closed = true; },
+                   [&](const HideClients& hide) {
+                       view_state.hidden_clients.insert(view_state.hidden_clients.end(), hide.clients.begin(),
+                                                        hide.clients.end());
+                   },
+                   [&](ShowAllClients) { view_state.hidden_clients.clear(); },
+                   [&](const SetLineTool& set) { view_state.line_tool = set.tool; },
+                   [&](const HoldRequest& hold) {
+                       view_state.held_requests.push_back(hold.form);
+                       view_state.is_hold_newest = true;
+                   },
+                   [&](const RequestForm& form) { view_state.request_form = form; },
+               },
+               action);
 }
 
 void tick(ViewState& view_state, double seconds) {
@@ -369,7 +365,10 @@ void sync_with_session(ViewState& view_state, const Session& session) {
     if (view_state.position.at != session.now()) follow_playhead(view_state, session.now());
     const bool changed = view_state.inputs_identity != session.identity() || view_state.version != session.version() ||
                          view_state.position != session.position();
-    if (changed) view_state.seconds_unchanged = 0;
+    if (changed) {
+        view_state.seconds_unchanged = 0;
+        view_state.code_node.reset();
+    }
     if (changed || view_state.explained_event > session.world().events) view_state.explained_event = 0;
     view_state.inputs_identity = session.identity();
     view_state.version = session.version();

@@ -50,6 +50,14 @@ struct RunView {
     bool is_hold_newest = false;            // the user has made no input since the last held request
     std::vector<render::HiddenClient> hidden_clients;
     bool hint_closed = false; // the user has dismissed the scenario's hint
+
+    // The Code tab.
+    std::optional<raft::NodeId> code_node; // see ShowCodeOf
+    std::string code_line;                 // see SelectCodeLine
+    std::string expanded_line;             // see ExpandCodeLine, as for the next one
+    std::optional<raft::Rule> expanded_rule;
+
+    bool has_rule_page() const { return expanded_rule || !expanded_line.empty(); }
 };
 
 // What actions have asked Dear ImGui to do once. The next frame takes it over.
@@ -67,8 +75,8 @@ struct ViewState : RunView {
     PressedKey pressed_key; // the last key pressed
     double seconds_since_key_press = kKeyDisplaySeconds;
     bool minor_events = false;
-    StepKind step_kind = StepKind::Election;          // the kind of event that Shift+arrow steps to
-    std::optional<raft::Rule> expanded_rule;          // in the summary of Figure 2
+    StepKind step_kind = StepKind::Election; // the kind of event that Shift+arrow steps to
+    bool shows_all_code = false;
     std::optional<check::Property> expanded_property; // in the summary of Figure 3
     bool panel_revealed = false;                      // the user has opened the collapsed panel
     bool request_revealed = false; // the user has opened the request box, so it is shown even in a small window

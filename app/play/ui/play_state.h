@@ -4,6 +4,7 @@
 #include <memory>
 
 #include "app/framework/workspace.h"
+#include "app/play/code/listing.h"
 #include "app/play/files/autosave.h"
 #include "app/play/files/scenario_library.h"
 #include "app/play/session/view_state.h"
@@ -15,10 +16,12 @@ class RunScreen;
 struct PlayState {
     explicit PlayState(const Workspace& workspace)
         : scenarios(workspace.assets),
+          code(workspace.assets),
           autosave(workspace.folders.autosave_file(), workspace.offers_last_run),
           recent_files(workspace.folders.recent_file()) {}
 
     ScenarioLibrary scenarios;
+    CodeLibrary code;
     Autosave autosave;
     RecentFiles recent_files;
     ViewState view_state;

@@ -32,7 +32,7 @@ bool add_requested_why_tab(LessonFocus& focus, const RunContent& context) {
     if (!context.view_state.is_why_revealed() || (focus.tabs.contains(Tab::Why) && !shows_two_runs)) return false;
     focus.tabs.insert(Tab::Why);
     // The answer covers the tab that the step points at.
-    for (const Panel panel : {Panel::Events, Panel::Inspector})
+    for (const Panel panel : {Panel::Events, Panel::Inspector, Panel::Code})
         std::erase(focus.pointed_panels, panel);
     return true;
 }

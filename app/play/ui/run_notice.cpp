@@ -6,6 +6,7 @@
 #include "app/framework/text/short_text.h"
 #include "app/play/panel_data/branch_data.h"
 #include "app/play/session/play_overlays.h"
+#include "app/play/session/run_actions.h"
 
 namespace app {
 namespace {
@@ -45,6 +46,8 @@ NoticeContent run_notice(const Style& style, const RunContent& context) {
 
     NoticeContent content = notice_content(style, context.window.overlays);
     const std::optional<Notice>& notice = context.window.overlays.notice;
+    if (const LineExecuted* line = notice ? notice->about<LineExecuted>() : nullptr)
+        content.buttons = {{"code.show_example", "show_example", {ShowRunWithLine{line->id}}}};
     const OfferedBranch* offered = notice ? notice->about<OfferedBranch>() : nullptr;
     if (offered == nullptr) return content;
     const bool is_replaced = *offered == OfferedBranch::Replaced;

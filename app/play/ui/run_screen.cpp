@@ -228,8 +228,11 @@ void RunScreen::prepare_frame(const Style& style, const WindowContext& window) {
     layout_ = lay_out_run(style, content(window), memory_.layout_caches);
     // A request to open the side panel ends once the panel has space of its own.
     if (!layout_.panels.is_collapsed) change_view(ClosePanel{});
-    if (const std::optional<Tab> tab = layout_.panels.open_tab(view_state_.tab))
-        add_tab_data(data_, *tab, data_cache_, document_.session(), view_state_, style.catalog, settings().language);
+    if (const auto& panel = layout_.side_panel) {
+        const TabView view{panel->plan.current_tab, play_state(workspace()).code, focus_.code_line,
+                           document_.policy().arranges_panels};
+        add_tab_data(data_, view, data_cache_, document_.session(), view_state_, style.catalog, settings().language);
+    }
     if (is_refusal_outdated()) {
         overlays_.notice.reset();
         layout_ = lay_out_run(style, content(window), memory_.layout_caches);
@@ -337,6 +340,7 @@ RunContent RunScreen::content(const WindowContext& window) const {
             .world = document_.session().world(),
             .view_state = view_state_,
             .data = data_,
+            .code_library = play_state(workspace()).code,
             .focus = focus_,
             .scenario_hint = scenario_hint(),
             .recent_files = play_state(workspace()).recent_files.existing(),
@@ -486,6 +490,11 @@ void RunScreen::clear_view_before(const SessionAction& action) {
     } else if (!is_annotation(action)) {
         view_state_.selected_next.reset(); // the possible next events depend on the time
     }
+    // The Code tab follows the run again, unless the user runs to the selected line.
+    const auto* seek = std::get_if<SeekForward>(&action);
+    const bool seeks_line = seek != nullptr && std::holds_alternative<LineExecuted>(seek->target);
+    if (!seeks_line && !is_annotation(action)) view_state_.code_line.clear();
+    if (seeks_line) change_view(OpenMessage{}); // the tab would go on showing the handler of that message
     // Most notices are outdated after any action. An error or a notice with a button stays, except after Undo or Redo.
     const std::optional<Notice>& old = overlays_.notice;
     const bool is_undo_or_redo = std::holds_alternative<Undo>(action) || std::holds_alternative<Redo>(action);

@@ -97,7 +97,7 @@ TEST(Calm, play_shows_at_most_fourteen_controls) {
         ui.click("send");
         ui.pause_at(900'000);
         EXPECT_THAT(visible_controls(ui), testing::AllOf(testing::SizeIs(testing::Le(14)),
-                                                         testing::IsSupersetOf({"play", "send", "tab_rules"})));
+                                                         testing::IsSupersetOf({"play", "send", "tab_code"})));
     }
 }
 

@@ -161,8 +161,7 @@ void BreakDialog::buttons(const Style& style, const DialogContext& context, Acti
     if (primary_button(style, style.imgui_label("break.show", "accept").c_str(), !flaws.empty()))
         actions.emplace_back(ShowWhatBreaks{flaws});
     const auto button = [&](std::string_view key, const char* id, bool enabled) {
-        ImGui::SameLine();
-        if (ImGui::GetContentRegionAvail().x < button_width(style, style.text(key))) ImGui::NewLine();
+        same_line_if_fits(button_width(style, style.text(key)));
         ImGui::BeginDisabled(!enabled);
         const bool pressed = ImGui::Button(style.imgui_label(key, id).c_str());
         ImGui::EndDisabled();

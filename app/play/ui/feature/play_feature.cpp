@@ -20,7 +20,8 @@ class PlayableKind : public ItemKind {
     }
     ScreenOrProblem lecture_screen(const CourseItem& item) const override {
         OpenedFile opened = open_file(item.path);
-        if (item.kind == kCounterexampleKind) convert_to_lesson(opened, workspace().languages);
+        if (item.kind == kCounterexampleKind)
+            convert_to_lesson(opened, workspace().languages, play_state(workspace()).code);
         return run_screen_for_lecture(workspace(), std::move(opened), &item);
     }
 };

@@ -176,10 +176,12 @@ Actions PlayService::handle(const Style& style, const RunAction& action) {
                    [&](const ReplayWithFlaws& change) { next = begin_run(workspace_, change); },
                    [&](const ShowWhatBreaks& request) { next = show_what_breaks(request); },
                    [&](CancelSearch) { search_.reset(); },
+                   [&](const ShowRunWithLine& line) { next = begin_run(workspace_, line); },
                    [&](CopyRun) { next = copy_run(workspace_); },
                    [&](const RecordFilm& film) { film_.start(style, film); },
                    [&](StopFilm) { film_.stop(); },
                    [&](const SaveSlides& slides) { slides_.start(style, slides); },
+                   [&](const SaveProgram& program) { next = save_program(workspace_, program.options); },
                    [&](ReadLesson) {
                        if (visible_run() != nullptr && visible_run()->lesson() != nullptr)
                            next = read_lesson(workspace_);
@@ -213,7 +215,7 @@ Actions PlayService::continue_search() {
     const explore::Explorer& explorer = search_->explorer();
     if (search_->is_running() || !explorer.finding()) return {};
     lesson::CompiledLesson lesson =
-        counterexample_lesson(explorer.finding()->scenario, workspace_.languages, &explorer);
+        counterexample_lesson(explorer.finding()->scenario, workspace_.languages, play_.code, &explorer);
     search_.reset();
     return show_opened(workspace_, std::move(lesson), "", /*chapter=*/0);
 }

@@ -5,6 +5,7 @@
 #include <iterator>
 
 #include "app/framework/text/short_text.h"
+#include "app/play/files/example_run.h"
 #include "app/play/files/open_link.h"
 #include "app/play/files/start_actions.h"
 #include "app/play/lesson/counterexample.h"
@@ -91,6 +92,17 @@ Actions continue_recorded_run(const Workspace& workspace, const file::Scenario& 
     return actions;
 }
 
+// Opens the replay of the last run with other flaws. The Code tab shows the line that a new one changes.
+Actions replay_actions(const Workspace& workspace, const file::Scenario& replay) {
+    const explore::Flaws old_flaws = explore::flaws_of(last_session(workspace).run().config());
+    Actions actions = new_run(workspace, replay).actions;
+    for (const explore::Flaw& flaw : explore::flaws_of(replay.config)) {
+        if (!explore::contains(old_flaws, flaw))
+            actions.emplace_back(SelectCodeLine{std::string(explore::id_of(flaw))});
+    }
+    return actions;
+}
+
 // --- Lessons ---
 
 Notice notice_of_defects(const std::vector<lesson::Defect>& defects) {
@@ -172,7 +184,8 @@ Actions show_opened(const Workspace& workspace, OpenedFile opened, const std::st
 
 Actions open_path(const Workspace& workspace, const std::string& path, std::optional<std::size_t> chapter) {
     OpenedFile opened = open_file(path, workspace.features);
-    if (!counterexample_id(workspace.assets, path).empty()) convert_to_lesson(opened, workspace.languages);
+    if (!counterexample_id(workspace.assets, path).empty())
+        convert_to_lesson(opened, workspace.languages, play_state(workspace).code);
     if (const auto* problem = std::get_if<file::Problem>(&opened))
         return error_actions("error.open", problem_line(path, *problem));
     Actions actions = show_opened(workspace, std::move(opened), path, chapter);
@@ -269,10 +282,23 @@ Actions begin_run(const Workspace& workspace, const WatchRun& run) {
     return opened.actions;
 }
 
+Actions begin_run(const Workspace& workspace, const ShowRunWithLine& line) {
+    const CodeLibrary& library = play_state(workspace).code;
+    const auto example = example_of_line(workspace.assets, library, last_session(workspace).world().config, line.id);
+    if (!example) return {ShowNotice{{.key = "code.no_example"}}};
+    NewRun run = new_run(workspace, example->scenario, example->path);
+    // The run may have later actions at the same time.
+    const std::vector<sim::Position> positions = positions_of_matches(
+        LineExecuted{line.id, &library}, run.session().run(), {run.session().branch(), *example->scenario.now});
+    if (!positions.empty()) run.actions.emplace_back(GoTo{positions.front()});
+    run.actions.emplace_back(SelectCodeLine{line.id});
+    return run.actions;
+}
+
 Actions begin_run(const Workspace& workspace, const ReplayWithFlaws& change) {
     file::Scenario replay = current_branch_of(last_session(workspace));
     replay.config = explore::with_flaws(std::move(replay.config), change.flaws);
-    return new_run(workspace, replay).actions;
+    return replay_actions(workspace, replay);
 }
 
 Actions begin_run(const Workspace& workspace, const ReplayWithRuleToggled& change) {
@@ -287,7 +313,7 @@ Actions begin_run(const Workspace& workspace, const ReplayWithRuleToggled& chang
     const why::RuleEffect effect =
         why::effect_of_rule(change.rule, replay.config, sim::InputSequence(replay.inputs), until);
     if (was_disabled) disabled.erase(change.rule);
-    Actions actions = new_run(workspace, replay).actions;
+    Actions actions = replay_actions(workspace, replay);
     const Notice notice{.key = effect.matters ? "rules.matters_at" : "rules.matters_not",
                         .values = {{"time", seconds_text(effect.at)}}};
     actions.emplace_back(ShowNotice{notice, /*yields=*/true});

@@ -33,6 +33,7 @@ Actions begin_run(const Workspace& workspace, const CreateCluster& cluster);
 Actions begin_run(const Workspace& workspace, const PlayOn& run);
 Actions begin_run(const Workspace& workspace, const OpenPausedRun& run);
 Actions begin_run(const Workspace& workspace, const WatchRun& run);
+Actions begin_run(const Workspace& workspace, const ShowRunWithLine& line);
 Actions begin_run(const Workspace& workspace, const ReplayWithFlaws& change);
 Actions begin_run(const Workspace& workspace, const ReplayWithRuleToggled& change);
 

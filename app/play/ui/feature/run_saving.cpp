@@ -3,6 +3,7 @@
 #include <filesystem>
 
 #include "app/framework/user_json.h"
+#include "app/play/code/program_text.h"
 #include "app/play/files/start_actions.h"
 #include "app/play/lesson/lesson_page.h"
 #include "app/play/session/play_overlays.h"
@@ -134,6 +135,14 @@ void FilmRecorder::advance(const Style& style) {
     if (error) return show_error(overlays, "error.export", path + ": " + *error);
     overlays.dialog = Dialog::None;
     show_notice(overlays, {.key = "app.exported", .values = {{"path", path}}});
+}
+
+Actions save_program(const Workspace& workspace, const raft::Options& options) {
+    const CodeLibrary& library = play_state(workspace).code;
+    if (library.problem()) return {ShowNotice{error_notice("error.open", *library.problem())}};
+    const Listing& listing = library.listing_for(options);
+    if (listing.conflict) return {ShowNotice{{.key = "code.outside.flaws"}}};
+    return {OfferTextFile{kProgramFileName, program_text(listing, workspace.language().catalog)}};
 }
 
 } // namespace app

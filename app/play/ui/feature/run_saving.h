@@ -37,4 +37,7 @@ class FilmRecorder {
     std::optional<FilmRecording> film_;
 };
 
+// Offers the listing of a cluster with these options as a Python file.
+Actions save_program(const Workspace& workspace, const raft::Options& options);
+
 } // namespace app

@@ -23,6 +23,7 @@ struct RunContent {
     const sim::World& world; // at the session's current time
     const ViewState& view_state;
     const PanelData& data;
+    const CodeLibrary& code_library;
     const LessonFocus& focus; // the parts that the lesson asks for, or all without one; the layout may leave some out
     std::string_view scenario_hint;           // may be empty
     std::span<const RecentFile> recent_files; // for the menu

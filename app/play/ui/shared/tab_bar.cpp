@@ -8,10 +8,10 @@
 namespace app {
 namespace {
 
-// Returns the tab under which the view is grouped. This relies on the order of the enum, in which each of the three
-// tabs is followed by its other views.
+// Returns the tab under which the view is grouped. This relies on the order of the enum, in which each
+// tab is followed by its other views.
 Tab tab_that_holds(Tab view) {
-    if (view >= Tab::Rules) return Tab::Rules;
+    if (view >= Tab::Code) return view;
     if (view >= Tab::Node) return Tab::Node;
     return Tab::Events;
 }
@@ -42,7 +42,7 @@ std::vector<MenuRow> tab_rows(const Style& style, TabSet tabs) {
 void tab_bar(const Style& style, TabSet tabs, Tab current, float height, Actions& actions) {
     const ImVec2 corner = ImGui::GetCursorPos();
     ImGui::SetCursorPosX(corner.x - ImGui::GetStyle().FramePadding.x);
-    for (const Tab tab : {Tab::Events, Tab::Node, Tab::Rules}) {
+    for (const Tab tab : {Tab::Events, Tab::Node, Tab::Code, Tab::Safety}) {
         const std::vector<Tab> views = views_in(tabs, tab);
         if (views.empty()) continue;
         const std::string label = tab_label(style, views.front(), "panel.", "tab_");

@@ -1,5 +1,5 @@
 // The tab bar of the side panel. A value of the enum Tab names one view of the panel, such as Clients. The bar groups
-// these views under three tabs: Events, Node and Rules.
+// these views under four tabs: Events, Node, Code and Safety.
 #pragma once
 
 #include "app/play/ui/shared/command_items.h"

@@ -185,8 +185,8 @@ void rule_buttons(const Style& style, const RunContext& context, Property proper
         label = ellipsize(label, ImGui::GetContentRegionAvail().x - 2 * ImGui::GetStyle().FramePadding.x);
         label += "###guard_" + std::string(rule.id);
         if (!flat_button(style, label.c_str())) continue;
-        actions.emplace_back(ShowTab{Tab::Rules});
-        if (context.view_state.expanded_rule != rule.rule) actions.emplace_back(ToggleRuleExpanded{rule.rule});
+        actions.emplace_back(ShowTab{Tab::Code});
+        actions.emplace_back(ExpandCodeLine{"", rule.rule});
     }
     ImGui::PopStyleVar();
 }

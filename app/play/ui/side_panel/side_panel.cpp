@@ -8,7 +8,7 @@
 #include "app/play/ui/side_panel/clients_tab.h"
 #include "app/play/ui/side_panel/events_tab.h"
 #include "app/play/ui/side_panel/node_tab.h"
-#include "app/play/ui/side_panel/rules_tab.h"
+#include "app/play/ui/side_panel/roles_tab.h"
 #include "app/play/ui/side_panel/safety_tab.h"
 #include "app/play/ui/side_panel/why_tab.h"
 
@@ -45,8 +45,11 @@ void draw_tab_content(const Style& style, const RunContext& context, Tab tab, Si
             if (context.data.why != nullptr) why_tab(style, context, actions);
             ImGui::PopStyleColor();
             break;
-        case Tab::Rules:
-            if (context.data.rules) memory.rules.show(style, context, actions);
+        case Tab::Roles:
+            if (context.data.roles) roles_tab(style, context, actions);
+            break;
+        case Tab::Code:
+            if (context.data.code != nullptr) memory.code.show(style, context, actions);
             break;
         case Tab::Safety:
             if (context.data.safety != nullptr) safety_tab(style, context, actions);
@@ -67,10 +70,10 @@ bool shows_safety_summary(const RunContent& context, const SidePanelPlan& plan) 
     // The Safety tab shows everything that the summary does.
     if (plan.current_tab == Tab::Safety) return false;
     if (context.session.past().history().verdict(context.session.now()).is_broken()) return true;
-    // On a phone the summary would take the space of an event.
+    // The Code tab has a footer of its own, and on a phone the summary would take the space of an event.
     const bool is_phone = plan.width >= context.window.size.x;
     const bool has_opened_safety_tab = context.window.settings.tabs.contains(Tab::Safety);
-    return has_opened_safety_tab && !is_phone;
+    return has_opened_safety_tab && !is_phone && plan.current_tab != Tab::Code;
 }
 
 } // namespace

@@ -6,8 +6,8 @@
 #include "app/play/ui/shared/run_context.h"
 #include "app/play/ui/shared/safety_summary.h"
 #include "app/play/ui/shared/tab_bar.h"
+#include "app/play/ui/side_panel/code_tab.h"
 #include "app/play/ui/side_panel/events_tab.h"
-#include "app/play/ui/side_panel/rules_tab.h"
 
 namespace app {
 
@@ -35,7 +35,7 @@ SidePanelPlan plan_side_panel(const Style& style, TabSet tabs, const RunContent&
 // State of the tabs that is kept between frames.
 struct SidePanelMemory {
     EventList events;
-    RulesTab rules;
+    CodeTab code;
 };
 
 // Fills the current ImGui window, which must have the planned width. Set `highlighted` if a lesson points at the panel;

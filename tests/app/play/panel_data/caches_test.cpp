@@ -27,13 +27,14 @@ class PlayingRun : public testing::Test {
     }
     app::PanelData data(app::PanelDataCache& from) const {
         app::PanelData result = app::panel_data(from, session, view, {}, catalog, "en");
-        app::add_tab_data(result, view.tab, from, session, view, catalog, "en");
+        app::add_tab_data(result, {view.tab, code, {}}, from, session, view, catalog, "en");
         return result;
     }
 
     app::Session session{
         std::get<file::Scenario>(app::load_scenario((assets() / "scenarios/stale-read.json").string()))};
     const render::Catalog& catalog = languages().get("en").catalog;
+    app::CodeLibrary code{assets()};
     app::ViewState view;
     app::PanelDataCache cache;
 };

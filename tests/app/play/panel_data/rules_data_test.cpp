@@ -1,11 +1,11 @@
-// The counts next to each rule of Figure 2 match a count over all events, at any time on any branch.
+// The uses of each rule of Figure 2 match a count over all events, at any time on any branch.
 #include <gtest/gtest.h>
 #include <imgui_internal.h>
 
 #include <algorithm>
 
 #include "app/play/panel_data/rules_data.h"
-#include "app/play/ui/side_panel/rules_tab.h"
+#include "app/play/ui/side_panel/rule_page.h"
 #include "raft/history/rule_usage.h"
 #include "tests/app/common_steps.h"
 #include "tests/app/interface.h"
@@ -69,17 +69,16 @@ Interface interface_with_request() {
     return Interface({.scenario = scenario, .size = {1600, 2600}});
 }
 
-void show_rules(Interface& ui) {
-    ui.apply(app::ShowTab{app::Tab::Rules});
+void show_rule(Interface& ui, Rule rule) {
+    ui.apply(app::ShowTab{app::Tab::Code});
+    ui.apply(app::ExpandCodeLine{"", rule});
     ui.run_frames(3);
 }
 
 TEST(Rules, expanded_rule_links_to_where_it_was_applied) {
     Interface ui = interface_with_request();
     ui.pause_at(900 * kMs);
-    show_rules(ui);
-    ui.apply(app::ToggleRuleExpanded{Rule::CommitOnlyCurrentTerm});
-    ui.run_frames(3);
+    show_rule(ui, Rule::CommitOnlyCurrentTerm);
     const app::RulesData data = *ui.data().rules;
     ASSERT_TRUE(data.latest_use);
     EXPECT_TRUE(data.latest_use->decided);
@@ -97,7 +96,7 @@ TEST(Rules, expanded_rule_links_to_where_it_was_applied) {
     ui.click("rule_next");
     ui.run_frames(3);
     EXPECT_EQ(ui.session().now(), commit_time);
-    ui.apply(app::ToggleRuleExpanded{Rule::CommitOnlyCurrentTerm});
+    ui.click("back_to_code");
     ui.run_frames(3);
     EXPECT_FALSE(ui.exists("rule_next"));
 }
@@ -105,7 +104,7 @@ TEST(Rules, expanded_rule_links_to_where_it_was_applied) {
 TEST(Rules, are_counted_for_the_selected_node) {
     Interface ui = interface_with_request();
     ui.pause_at(900 * kMs);
-    show_rules(ui);
+    show_rule(ui, Rule::VoteOnlyIfUpToDate);
     const raft::NodeId leader = sim::current_leader(ui.world()).value();
     const auto held_count = [&] { return ui.data().rules->use(Rule::VoteOnlyIfUpToDate).held; };
     EXPECT_GE(held_count(), 2U);
@@ -114,14 +113,15 @@ TEST(Rules, are_counted_for_the_selected_node) {
     EXPECT_EQ(held_count(), 0U) << "a candidate votes for itself without that rule";
 }
 
-TEST(Rules, click_expands_and_collapses_a_rule) {
+TEST(Rules, line_of_the_code_leads_to_its_rule_and_back) {
     Interface ui = interface_with_request();
     ui.pause_at(900 * kMs);
-    show_rules(ui);
-    ui.click("rule_start_election_on_timeout");
+    ui.apply(app::ShowTab{app::Tab::Code});
+    ui.apply(app::SelectCodeLine{"election.role"});
+    ui.click("get_it_wrong");
     EXPECT_EQ(ui.view_state().expanded_rule, Rule::StartElectionOnTimeout);
     ui.run_frames(2);
-    ui.click("rule_start_election_on_timeout");
+    ui.click("back_to_code");
     EXPECT_FALSE(ui.view_state().expanded_rule);
 }
 
@@ -144,9 +144,7 @@ TEST(Rules, lesson_about_omitting_a_rule_breaks_that_rule) {
 TEST(Rules, button_opens_the_lesson_about_omitting_the_rule) {
     Interface ui = interface_with_request();
     ui.pause_at(900 * kMs);
-    show_rules(ui);
-    ui.apply(app::ToggleRuleExpanded{Rule::VoteOncePerTerm});
-    ui.run_frames(3);
+    show_rule(ui, Rule::VoteOncePerTerm);
     ui.click("rule_lesson");
     ui.run_frames(2);
     ASSERT_NE(ui.lesson(), nullptr);
@@ -167,7 +165,7 @@ TEST(Rules, have_texts_in_every_language) {
 TEST(Roles, latest_transition_is_explained) {
     Interface ui = interface_with_request();
     ui.pause_at(500 * kMs);
-    show_rules(ui);
+    ui.apply(app::ShowTab{app::Tab::Roles});
     const raft::NodeId leader = sim::current_leader(ui.world()).value();
     ASSERT_TRUE(ui.data().roles);
     EXPECT_EQ(ui.data().roles->node, leader);

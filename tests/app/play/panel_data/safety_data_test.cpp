@@ -107,7 +107,7 @@ TEST(Safety, property_links_to_the_rules_that_it_depends_on) {
     ui.run_frames(3);
     ui.click("guard_lead_with_majority");
     ui.run_frames(3);
-    EXPECT_EQ(ui.view_state().tab, app::Tab::Rules);
+    EXPECT_EQ(ui.view_state().tab, app::Tab::Code);
     EXPECT_EQ(ui.view_state().expanded_rule, raft::Rule::LeadWithMajority);
 }
 

@@ -77,11 +77,13 @@ class RunLayout : public testing::Test {
         data.message = data_cache_.message.journey();
         const app::LessonPlayer* player = lesson ? &*lesson : nullptr;
         const app::LessonFocus focus = lesson ? app::focus_of(*lesson, session.world()) : app::LessonFocus{};
+        const app::CodeLibrary code_library(assets());
         const app::RunContent content{.window = window,
                                       .session = session,
                                       .world = session.world(),
                                       .view_state = view_state,
                                       .data = data,
+                                      .code_library = code_library,
                                       .focus = focus,
                                       .policy = app::policy_of(player),
                                       .lesson = player,

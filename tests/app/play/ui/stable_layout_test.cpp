@@ -117,7 +117,7 @@ TEST(FirstStart, shows_a_reduced_interface_and_remembers_opened_panels) {
         Interface ui({.scenario = app_tests::quiet_scenario(), .settings = settings, .folder = folder.path()});
         EXPECT_EQ(app_tests::window_of("###timeline"), nullptr);
         EXPECT_TRUE(ui.exists("tab_events"));
-        EXPECT_TRUE(ui.exists("tab_rules"));
+        EXPECT_TRUE(ui.exists("tab_code"));
         EXPECT_FALSE(ui.exists("tab_clients"));
         ui.click("toggle_timeline");
         EXPECT_NE(app_tests::window_of("###timeline"), nullptr);
@@ -129,7 +129,7 @@ TEST(FirstStart, shows_a_reduced_interface_and_remembers_opened_panels) {
         app::read_settings(app_tests::read_text_file(folder.path() / "config" / "settings.json"), {}, languages);
     EXPECT_TRUE(saved.timeline);
     EXPECT_TRUE(saved.tabs.contains(app::Tab::Node));
-    EXPECT_FALSE(saved.tabs.contains(app::Tab::Rules));
+    EXPECT_FALSE(saved.tabs.contains(app::Tab::Code));
 }
 
 TEST(FirstStart, offers_a_comparison_as_soon_as_there_is_a_second_branch) {

@@ -32,8 +32,8 @@ void add_labels(Registry& registry) {
     registry.labels({"node.answer", "node.being_written", "node.client", "node.covered", "node.follower",
                      "node.followers", "node.in_memory", "node.last_request", "node.log", "node.needed", "node.on_disk",
                      "node.parts", "node.sessions", "node.votes", "node.written", "node.written_next"});
-    registry.labels({"roles.why", "rules.any_node", "rules.at_node", "rules.failed", "rules.held", "rules.next",
-                     "rules.play_with*", "rules.previous", "rules.watch", "rules.without", "setup.*"});
+    registry.labels(
+        {"roles.why", "rules.next", "rules.play_with*", "rules.previous", "rules.watch", "rules.without", "setup.*"});
     registry.labels({"spoken.close", "spoken.decrease", "spoken.done", "spoken.empty", "spoken.file", "spoken.holds",
                      "spoken.unknown", "spoken.violated", "spoken.increase", "spoken.messages", "spoken.next",
                      "spoken.open", "spoken.plot", "spoken.previous", "spoken.setup", "spoken.sweep", "spoken.terms"});

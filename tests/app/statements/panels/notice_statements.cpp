@@ -42,7 +42,7 @@ void check_traces(Moment& moment) {
 
 void add_trace_predicates(Registry& registry) {
     const auto is_trace = [](const Context& context) { return !sim::Capabilities(context.world).can_simulate(); };
-    registry.statements({"conditions.told", "keys.why_told", "rules.told", "facts.told_name"},
+    registry.statements({"conditions.told", "keys.why_told", "facts.told_name"},
                         [=](const Phrase&, const Context& context) { return is_trace(context); });
     registry.statements({"node.log_not_told"}, [=](const Phrase&, const Context& context) {
         return is_trace(context) && std::ranges::any_of(context.world.servers, [](const sim::Server& server) {
@@ -174,9 +174,9 @@ const Registration kNotices([](Registry& registry) {
     registry.source("effect of a rule", check_effect_of_rule);
     registry.source("searches for conditions", check_search_notices);
     // No source produces these yet: drawing code or the program chooses most of them.
-    registry.rare({"rules.told", "rules.not_told", "node.log_not_told", "rules.off", "rules.switched_off",
-                   "rules.not_kept_to", "faults.why_drop_in_flight", "setup.own_latencies", "panel.no_events",
-                   "keys.why_no_cause", "compared.will_be_lost"});
+    registry.rare({"rules.not_told", "node.log_not_told", "rules.off", "rules.switched_off", "rules.not_kept_to",
+                   "faults.why_drop_in_flight", "setup.own_latencies", "panel.no_events", "keys.why_no_cause",
+                   "compared.will_be_lost"});
 });
 
 } // namespace

@@ -18,9 +18,10 @@ struct View {
 };
 constexpr View kViews[]{{app::Tab::Events, "tab_events", "###events"}, {app::Tab::Why, "row_why", "###why"},
                         {app::Tab::Node, "tab_node", "###node"},       {app::Tab::Clients, "tab_clients", "###clients"},
-                        {app::Tab::Rules, "tab_rules", "###rules"},    {app::Tab::Safety, "tab_safety", "###safety"}};
+                        {app::Tab::Roles, "tab_rules", "###rules"},    {app::Tab::Code, "tab_code", "###code"},
+                        {app::Tab::Safety, "tab_safety", "###safety"}};
 
-TEST(SidePanel, three_tabs_lead_to_every_view) {
+TEST(SidePanel, four_tabs_lead_to_every_view) {
     for (const ImVec2 size : {ImVec2{1280, 720}, ImVec2{1600, 1000}}) {
         for (const char* language : {"en", "zh"}) {
             for (const int percent : {100, 150, 200}) {

@@ -141,7 +141,7 @@ TEST(LogTableInWindow, tabs_below_it_keep_their_places_when_they_are_clicked) {
     Interface ui({.scenario = scenario_with_entries(4), .settings = {.timeline = false}, .size = {1280, 720}});
     ui.pause_at(1'500'000);
     const float y = ui.rect_of("tab_events").value().y;
-    for (const char* tab : {"tab_rules", "tab_node", "tab_events"}) {
+    for (const char* tab : {"tab_code", "tab_node", "tab_events"}) {
         ui.click(tab);
         ui.run_frames(2);
         EXPECT_EQ(ui.rect_of(tab).value().y, y) << tab;
