@@ -366,7 +366,7 @@ class Cluster:
             server.start()
             self.later((0, HEARTBEAT_INTERVAL), server.tick)
         self.later((300, 400), self.submit)
-        self.later((600, 800), self.disturb)
+        self.later((500, 700), self.disturb)
         while self.now < DURATION:
             self.now, _, action = heapq.heappop(self.agenda)
             action()

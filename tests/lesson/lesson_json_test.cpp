@@ -130,13 +130,13 @@ TEST(ReadLesson, rejects_invalid_pointers) {
     EXPECT_EQ(pointer_error(R"({ "star": "A" })"),
               path +
                   ".star: unknown key, expected one of node, ring, value, term, votes, log, entry, message, link, "
-                  "client, panel");
+                  "client, panel, code");
     EXPECT_EQ(pointer_error(R"({ "link": ["A", "A"] })"),
               path + ".link[1]: is \"A\", expected a node other than the first");
     EXPECT_EQ(pointer_error(R"({ "link": ["A"] })"),
               path + ".link: is a list, expected a list of two nodes such as [\"A\", \"B\"]");
     EXPECT_EQ(pointer_error(R"({ "panel": "kitchen" })"),
-              path + ".panel: is \"kitchen\", expected one of timeline, inspector, events, top_bar, request");
+              path + ".panel: is \"kitchen\", expected one of timeline, inspector, events, top_bar, request, code");
     EXPECT_EQ(pointer_error(R"({ "message": { "type": "Telegram" } })"),
               path +
                   ".message.type: is \"Telegram\", expected one of RequestVote, RequestVoteReply, AppendEntries, "

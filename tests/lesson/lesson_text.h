@@ -16,8 +16,8 @@ namespace lesson_test {
 inline lesson::PartNames parts() {
     static constexpr std::array<std::string_view, 11> kToHide{
         "roles", "values", "terms", "rings", "logs", "clients", "links", "messages", "timeline", "inspector", "events"};
-    static constexpr std::array<std::string_view, 5> kToPointAt{"timeline", "inspector", "events", "top_bar",
-                                                                "request"};
+    static constexpr std::array<std::string_view, 6> kToPointAt{"timeline", "inspector", "events",
+                                                                "top_bar",  "request",   "code"};
     return {kToHide, kToPointAt};
 }
 

@@ -65,9 +65,14 @@ std::optional<ExampleRun> example_of_line(const std::filesystem::path& assets, c
         if (executes(example)) return example;
     }
 
+    // A line that all flawed clusters share may need another flaw than the cluster's own, so every other run has one.
+    const explore::Flaws flaws = library.expressible_flaws();
     for (std::uint64_t seed = 0; seed < kMaxExampleSeeds; ++seed) {
+        const bool has_other_flaw = seed % 2 == 1 && !config.options.is_correct_raft();
+        const sim::Config model =
+            has_other_flaw ? explore::with_flaws(config, {flaws[seed / 2 % flaws.size()]}) : config;
         check::Schedule schedule = check::random_schedule(seed);
-        ExampleRun example{with_listing_of(config, {.config = schedule.config, .inputs = std::move(schedule.inputs)})};
+        ExampleRun example{with_listing_of(model, {.config = schedule.config, .inputs = std::move(schedule.inputs)})};
         if (executes(example)) return example;
     }
     return std::nullopt;

@@ -16,7 +16,7 @@ struct ExampleRun {
     std::string path = {};   // if it is an unchanged scenario of the program
 };
 
-// `config` is that of the cluster whose listing has the line. The example has the same listing, unless one of the
+// `config` is that of the cluster whose listing has the line. The example has the same options, unless one of the
 // program's scenarios executes the line as it is. Returns nullopt if none of a few hundred runs does.
 std::optional<ExampleRun> example_of_line(const std::filesystem::path& assets, const CodeLibrary& library,
                                           const sim::Config& config, std::string_view id);

@@ -206,7 +206,7 @@ const CodeData& CodeCache::update(const CodeLibrary& library, const Session& ses
         if (library.problem()) {
             builder.add_note(*library.problem());
         } else if (!knows_steps) {
-            builder.add_note(std::string(catalog.get("code.imported")));
+            builder.add_note(std::string(catalog.get("code.other_program")));
         } else if (message != nullptr) {
             builder.add_message(*message, has_ended);
         } else {

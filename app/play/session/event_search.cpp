@@ -4,6 +4,7 @@
 #include <type_traits>
 #include <utility>
 
+#include "app/play/code/coverage.h"
 #include "app/play/code/line_search.h"
 #include "app/play/session/request_form.h"
 #include "raft/core/reflection.h"
@@ -108,7 +109,12 @@ std::optional<sim::Time> EventSearch::ConditionWatch::match_time(const sim::Worl
 }
 
 std::optional<sim::Time> EventSearch::LineWatch::match_time(const sim::World& world, sim::Time) const {
-    return *executed ? std::optional(world.now) : std::nullopt;
+    return seen->execution ? std::optional(world.now) : std::nullopt;
+}
+
+bool EventSearch::has_passed_outside_step() const {
+    const auto* line = std::get_if<LineWatch>(&watch_);
+    return line != nullptr && line->seen->outside_step;
 }
 
 EventSearch::Watch EventSearch::watch_for(const SearchTarget& target, const sim::World& initial,
@@ -126,11 +132,13 @@ EventSearch::Watch EventSearch::watch_for(const SearchTarget& target, const sim:
                               return watch;
                           },
                           [&](const LineExecuted& line) -> Watch {
-                              const auto executed = std::make_shared<bool>(false);
-                              const auto check = [executed, line](NodeStep&& step) {
-                                  *executed = *executed || executes_line(*line.library, step, line.id);
+                              const auto seen = std::make_shared<LineWatch::Seen>();
+                              const auto check = [seen, line](NodeStep&& step) {
+                                  if (executes_line(*line.library, step, line.id)) seen->execution = true;
+                                  if (outside_of(line.library->listing_for(step.after.options), step))
+                                      seen->outside_step = true;
                               };
-                              return LineWatch{executed, StepRecorder(world, check)};
+                              return LineWatch{seen, StepRecorder(world, check)};
                           },
                       },
                       target);

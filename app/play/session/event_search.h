@@ -46,6 +46,8 @@ class EventSearch {
     sim::Time at() const { return at_; }
     // After NotFound: returns whether the cause is that nothing will ever happen again without an input.
     bool is_quiescent() const { return quiescent_; }
+    // Returns whether a search for a line has passed a step that the listing does not cover.
+    bool has_passed_outside_step() const;
     const Notice& not_found_notice() const { return not_found_notice_; }
     bool immediate() const { return immediate_; }
 
@@ -87,7 +89,11 @@ class EventSearch {
         std::optional<sim::Time> match_time(const sim::World& world, sim::Time from) const;
     };
     struct LineWatch {
-        std::shared_ptr<bool> executed; // the recorder sets it, wherever the watch has been moved
+        struct Seen {
+            bool execution = false;
+            bool outside_step = false;
+        };
+        std::shared_ptr<Seen> seen; // the recorder sets it, wherever the watch has been moved
         StepRecorder recorder;
 
         std::optional<sim::Time> match_time(const sim::World& world, sim::Time from) const;

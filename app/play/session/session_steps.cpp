@@ -301,6 +301,7 @@ void Session::continue_search() {
     if (status == EventSearch::Status::NotFound) {
         // "Nothing happens" is more informative than "this event does not happen".
         pending_notice_ = search.not_found_notice();
+        if (search.has_passed_outside_step()) pending_notice_->key = "sought.none_lit_line";
         if (search.is_quiescent() && search.at() == search.from()) pending_notice_->key = "keys.why_quiet";
     } else if (search.immediate()) {
         simulate_until(search.at());

@@ -8,8 +8,8 @@
 namespace app {
 namespace {
 
-// Returns the tab under which the view is grouped. This relies on the order of the enum, in which each
-// tab is followed by its other views.
+// Returns the tab under which the view is grouped. This relies on the order of the enum, in which each tab is
+// followed by its other views.
 Tab tab_that_holds(Tab view) {
     if (view >= Tab::Code) return view;
     if (view >= Tab::Node) return Tab::Node;
@@ -44,7 +44,9 @@ void tab_bar(const Style& style, TabSet tabs, Tab current, float height, Actions
     ImGui::SetCursorPosX(corner.x - ImGui::GetStyle().FramePadding.x);
     for (const Tab tab : {Tab::Events, Tab::Node, Tab::Code, Tab::Safety}) {
         const std::vector<Tab> views = views_in(tabs, tab);
-        if (views.empty()) continue;
+        // Safety appears once Code is open, so that a beginner has only three tabs to choose from.
+        const bool is_folded = tab == Tab::Safety && tabs.contains(Tab::Code) && current < Tab::Code;
+        if (views.empty() || is_folded) continue;
         const std::string label = tab_label(style, views.front(), "panel.", "tab_");
         if (tab_button(style, label, {tab_width(style, label), height}, tab == tab_that_holds(current)))
             actions.emplace_back(ShowTab{views.front()});

@@ -38,7 +38,7 @@ void code_header(const Style& style, const RunContext& context, Actions& actions
     // The tab keeps the latest stop while time goes on.
     if (!heading.empty() && code.at && *code.at != context.session.now()) heading += " · " + seconds_text(*code.at);
 
-    const bool has_choice = code.nodes.size() > 1;
+    const bool has_choice = code.nodes.size() > 1 && context.policy.controls_time;
     if (has_choice) {
         node_choice(style, code, actions);
         ImGui::SameLine();
@@ -90,13 +90,22 @@ void add_line_buttons(CodeFooter& footer, const Style& style, const RunContext& 
     }
 }
 
+// "The vote is refused" must not stand alone below a step that has granted it.
+std::string footer_sentence(const CodeData& code, std::size_t index, const render::Catalog& catalog) {
+    const CodeLine& line = code.listing->lines()[index];
+    std::string sentence = sentence_of(line, catalog);
+    if (line.is_removed()) return catalog.fill("code.if_kept", {{"sentence", sentence}});
+    if (code.execution.empty() || find_executed(code.execution, index) != nullptr) return sentence;
+    return catalog.fill("code.if_run", {{"sentence", sentence}});
+}
+
 CodeFooter plan_code_footer(const Style& style, const RunContext& context, float width) {
     const CodeData& code = *context.data.code;
     const std::optional<std::size_t> current = code.current_line();
     CodeFooter footer;
     if (!context.policy.controls_time) return footer; // the card of the lesson does the explaining
-    footer.text = current ? sentence_of(code.listing->lines()[*current], style.catalog)
-                          : std::string(style.text("code.choose_line"));
+    footer.text =
+        current ? footer_sentence(code, *current, style.catalog) : std::string(style.text("code.choose_line"));
     if (current) add_line_buttons(footer, style, context, code.listing->lines()[*current]);
     const ImVec2 spacing = ImGui::GetStyle().ItemSpacing;
     footer.arrow_size = style.touch_size > 0 ? ImGui::GetFrameHeight() : 0;

@@ -169,7 +169,7 @@ void quorum_picture(const Style& style, const RunContext& context, Property prop
     ImGui::Dummy(size);
 }
 
-// Buttons for the rules that guarantee the property. A click shows the rule in the Rules tab.
+// Buttons for the rules that guarantee the property. A click shows the rule in the Code tab.
 void rule_buttons(const Style& style, const RunContext& context, Property property, Actions& actions) {
     const raft::RuleSet rules = why::guards_of(property, context.world);
     const TextStyle text_style(style, kSmall);

@@ -144,7 +144,7 @@ std::optional<render::Rect> handle_keys(const Style& style, const RunContext& co
     return keys.rect;
 }
 
-// The times at which the rule selected in the Rules tab was applied; empty if there is none.
+// The times at which the rule selected in the Code tab was applied; empty if there is none.
 std::span<const render::Occurrence> occurrences_of(const RunContext& context) {
     if (!context.data.rules) return {};
     return context.data.rules->occurrences;

@@ -11,11 +11,13 @@
 #include "app/play/code/coverage.h"
 #include "app/play/code/execution.h"
 #include "app/play/code/program_text.h"
+#include "app/play/files/example_run.h"
 #include "app/play/files/open_document.h"
 #include "raft/check/schedules.h"
 #include "raft/core/join.h"
 #include "raft/raftarium/checked_run.h"
 #include "tests/app/interface.h"
+#include "tests/app/play/code/listing_variants.h"
 #include "tests/sim/varied_run.h"
 #include "tests/source_folder.h"
 #include "tests/sweep.h"
@@ -271,7 +273,7 @@ TestRun within_listing(std::uint64_t seed, const explore::Flaws& flaws) {
             std::min(schedule.until, kMaxLength)};
 }
 
-// The stored counterexamples make sure that each flaw acts.
+// The stored counterexamples make sure that each flaw acts, and the examples that every line of every variant runs.
 TEST(ListingInPython, does_what_the_engine_does_and_runs_the_lines_that_the_tab_lights) {
     PythonJudge python;
     const explore::Flaws flaws = python.library.expressible_flaws();
@@ -286,25 +288,17 @@ TEST(ListingInPython, does_what_the_engine_does_and_runs_the_lines_that_the_tab_
         const auto scenario = std::get<file::Scenario>(app::load_scenario(path.string()));
         python.play({id, scenario.config, scenario.inputs, raftarium::end_of(scenario)});
     }
+    for (const sim::Config& config : all_listing_variants(python.library)) {
+        for (const app::CodeLine& line : python.library.listing_for(sim::effective_options(config)).lines()) {
+            if (line.is_removed() || python.executed_ids.contains(line.id)) continue;
+            const auto example = app::example_of_line(assets(), python.library, config, line.id);
+            ASSERT_TRUE(example) << line.id;
+            python.play({line.id, example->scenario.config, example->scenario.inputs, *example->scenario.now});
+            EXPECT_TRUE(python.executed_ids.contains(line.id)) << line.id;
+        }
+    }
     EXPECT_TRUE(python.agrees());
     RecordProperty("steps", static_cast<int>(python.step_count));
-
-    // Every line of every variant has run.
-    std::set<std::string> ids;
-    const auto add_ids = [&](const raft::Options& options) {
-        for (const app::CodeLine& line : python.library.listing_for(options).lines())
-            ids.insert(line.id);
-    };
-    for (const raft::BackUp back_up : {raft::BackUp::Decrement, raft::BackUp::ByOne, raft::BackUp::ByTerm}) {
-        add_ids({.replicate = raft::Replicate::AtOnce,
-                 .back_up = back_up,
-                 .max_entries = 1,
-                 .extensions = {raft::Rule::BeginTermWithNoOp}});
-    }
-    for (const explore::Flaw& flaw : flaws)
-        add_ids(explore::with_flaws({}, {flaw}).options);
-    std::erase_if(ids, [&](const std::string& id) { return python.executed_ids.contains(id); });
-    EXPECT_THAT(ids, testing::IsEmpty());
 }
 
 TEST(ListingInPython, agrees_wherever_it_claims_to_cover_a_step_of_a_run_with_extensions) {

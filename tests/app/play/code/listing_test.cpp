@@ -10,22 +10,10 @@
 #include "app/play/code/program_text.h"
 #include "app/play/files/example_run.h"
 #include "tests/app/interface.h"
+#include "tests/app/play/code/listing_variants.h"
 
 namespace app_tests {
 namespace listing {
-
-// Returns clusters whose listings together have every line.
-std::vector<sim::Config> all_variants(const app::CodeLibrary& library) {
-    std::vector<sim::Config> configs(4);
-    configs[1].timing.back_up = raft::BackUp::Decrement;
-    configs[2].timing.back_up = raft::BackUp::ByTerm;
-    configs[3].timing.max_entries = 1;
-    configs[3].options.replicate = raft::Replicate::AtOnce;
-    configs[3].options.extensions = {raft::Rule::BeginTermWithNoOp};
-    for (const explore::Flaw& flaw : library.expressible_flaws())
-        configs.push_back(explore::with_flaws({}, {flaw}));
-    return configs;
-}
 
 TEST(Listing, of_figure_2_is_a_class_of_at_most_130_lines) {
     const app::CodeLibrary library(assets());
@@ -39,7 +27,7 @@ TEST(Listing, of_figure_2_is_a_class_of_at_most_130_lines) {
 
 TEST(Listing, explains_every_line_and_finds_it_by_its_name) {
     const app::CodeLibrary library(assets());
-    for (const sim::Config& config : all_variants(library)) {
+    for (const sim::Config& config : all_listing_variants(library)) {
         const app::Listing& listing = library.listing_for(sim::effective_options(config));
         for (std::size_t i = 0; i < listing.lines().size(); ++i) {
             const app::CodeLine& line = listing.lines()[i];
@@ -68,7 +56,7 @@ TEST(Listing, offers_each_flaw_at_some_line_and_marks_what_it_changes) {
 TEST(Listing, has_an_example_run_for_every_line) {
     const app::CodeLibrary library(assets());
     std::set<std::string> ids;
-    for (const sim::Config& config : all_variants(library)) {
+    for (const sim::Config& config : all_listing_variants(library)) {
         for (const app::CodeLine& line : library.listing_for(sim::effective_options(config)).lines()) {
             if (line.is_removed() || !ids.insert(line.id).second) continue;
             EXPECT_TRUE(app::example_of_line(assets(), library, config, line.id)) << line.id;

@@ -1,6 +1,7 @@
 // The texts of the Code tab. ListingInPython checks which lines it lights, and their values.
 #include <algorithm>
 
+#include "app/play/code/coverage.h"
 #include "app/play/panel_data/code_data.h"
 #include "tests/app/interface.h"
 #include "tests/app/statements/statement.h"
@@ -76,11 +77,16 @@ void check_search_for_line(Moment& moment) {
     if (moment.seed() % 4 != 1) return; // searches take long
     app::Session session({.config = moment.run().config,
                           .inputs = sim::InputSequence(moment.run().inputs).until(moment.now()).to_vector()});
-    seek_to(session, moment.now());
-    auto notice = session.apply(app::SeekForward{app::LineExecuted{"count.role", &library()}, true, kLineSearchTime});
-    while (!session.settled())
-        session.tick(0);
-    if (!notice) notice = session.take_notice();
+    const auto settle = [&](const app::SessionAction& action) {
+        std::optional<app::Notice> notice = session.apply(action);
+        while (!session.settled())
+            session.tick(0);
+        return notice ? notice : session.take_notice();
+    };
+    session.set_playing(false);
+    settle(app::GoTo{moment.now()});
+    if (session.now() != moment.now()) return; // in manual mode, time ends at the last input
+    const auto notice = settle(app::SeekForward{app::LineExecuted{"count.role", &library()}, true, kLineSearchTime});
     if (notice && notice->key.starts_with("sought.")) moment.check(app::text_of(*notice, Moment::catalog()));
 }
 
@@ -90,12 +96,31 @@ bool nobody_becomes_leader(const Phrase&, const Context& context) {
                                 [](const Event& event) { return event.is(raft::NodeEventKind::BecomesLeader); });
 }
 
+// No node takes office in a step that the listing covers, and it does not cover all steps.
+bool leaders_are_outside(const Phrase&, const Context& context) {
+    const sim::InputSequence inputs = sim::InputSequence(context.moment.run().inputs).until(context.world.now);
+    sim::Cursor cursor(context.moment.run().config);
+    cursor.play(inputs, context.world.now);
+    bool has_outside_step = false;
+    bool has_covered_leader = false;
+    app::StepRecorder recorder(cursor.world(), [&](app::NodeStep&& step) {
+        if (app::outside_of(library().listing_for(step.after.options), step)) {
+            has_outside_step = true;
+        } else if (std::ranges::count(step.events, raft::NodeEventKind::BecomesLeader, &raft::NodeEvent::kind) > 0) {
+            has_covered_leader = true;
+        }
+    });
+    cursor.play(inputs, context.world.now + kLineSearchTime, recorder.listener());
+    return has_outside_step && !has_covered_leader;
+}
+
 const Registration kCode([](Registry& registry) {
     registry.labels({"code.*", "code.bug_comment", "code.handles", "code.handles_request"});
     // These are about the listing, whatever the run.
-    registry.general_texts({"code.line.*", "code.outside.*", "code.without_rule"});
+    registry.general_texts({"code.line.*", "code.outside.*", "code.without_rule", "code.if_kept", "code.if_run"});
     add_heading_predicates(registry);
     registry.statement("sought.none_line", nobody_becomes_leader);
+    registry.statement("sought.none_lit_line", leaders_are_outside);
     registry.source("the Code tab", check_code_tab);
     registry.source("search for a line", check_search_for_line);
 });

@@ -114,7 +114,7 @@ TEST_F(CodeTab, names_what_is_outside_the_listing_and_gives_the_engines_reason) 
     EXPECT_THAT(code().execution, IsEmpty());
     EXPECT_THAT(code().note, testing::AllOf(HasSubstr("Pre-Vote is outside"), HasSubstr("would vote")));
     ui->click("all_code");
-    ui->choose({"rule_pre_vote"});
+    ui->choose({"rule_stand_only_with_pre_votes"});
     EXPECT_TRUE(ui->exists("rule_next"));
 }
 
