@@ -1,5 +1,5 @@
 // Measures the CPU cost of a frame of the whole program, playing at the end of an hour's recording. It alternates with
-// Dear ImGui's demo window within one run.
+// what it is compared to within one run.
 #include <benchmark/benchmark.h>
 #include <imgui.h>
 
@@ -60,6 +60,39 @@ void frame_beside_demo(benchmark::State& state) {
     state.counters["ratio"] = median(ratios);
 }
 
+// Two programs play the same frames, one with the Code tab and one with the Events tab. The ratio is that of the sums,
+// so that the rare frames in which the tab gets a new step count too.
+void frame_with_code(benchmark::State& state) {
+    const auto languages = bench::HourProgram::load_languages();
+    if (!bench::verify(state, languages.has_value(), "the catalogs cannot be loaded")) return;
+    bench::HourProgram with_code(*languages, bench::one_hour_scenario());
+    bench::HourProgram with_events(*languages, bench::one_hour_scenario());
+    constexpr sim::Time kStart = kHour - 60 * sim::kSecond;
+    for (const auto& [program, tab] : {std::pair{&with_code, app::Tab::Code}, {&with_events, app::Tab::Events}}) {
+        program->make_current();
+        if (!bench::verify(state, program->go_to(kStart), "the hour was not played")) return;
+        program->program().apply(app::ShowTab{tab});
+        program->set_playing(true);
+    }
+
+    const auto time_of_turn = [](bench::HourProgram& program) {
+        program.make_current();
+        return microseconds_per_frame([&] { program.frame(); });
+    };
+    double code_time = 0;
+    double events_time = 0;
+    for (auto _ : state) {
+        code_time += time_of_turn(with_code);
+        events_time += time_of_turn(with_events);
+    }
+    bench::verify(state, with_code.has_drawn_since(kStart, true) && with_events.has_drawn_since(kStart, true),
+                  "the frames did not show the run");
+    state.counters["code_us"] = benchmark::Counter(code_time, benchmark::Counter::kAvgIterations);
+    state.counters["events_us"] = benchmark::Counter(events_time, benchmark::Counter::kAvgIterations);
+    state.counters["ratio"] = code_time / events_time;
+}
+
 BENCHMARK(frame_beside_demo)->Iterations(50)->Unit(benchmark::kMillisecond);
+BENCHMARK(frame_with_code)->Iterations(200)->Unit(benchmark::kMillisecond);
 
 } // namespace

@@ -203,10 +203,17 @@ picture_slides() {
 }
 
 picture_panel() {
-    open_window '"tab": "rules", "tabs": ["events", "why", "node", "clients", "rules", "safety"]' \
+    open_window '"tab": "safety", "tabs": ["events", "why", "node", "clients", "rules", "safety"]' \
         "$story" --at 1000
     close_introduction
     press v
+    save
+}
+
+picture_code() {
+    open_window '"tab": "code"' "$story" --at 1440
+    close_introduction
+    press v Right Right
     save
 }
 

@@ -12,7 +12,7 @@ README = pathlib.Path("README.md")
 CATALOGUE = pathlib.Path("docs/lessons.md")
 GUIDES = sorted(pathlib.Path("docs/guides").glob("*.md"))
 PAGES = [README, pathlib.Path("HACKING.md"), pathlib.Path("assets/lessons/README.md"),
-         *sorted(pathlib.Path("docs").glob("*.md")), *GUIDES]
+         pathlib.Path("assets/code/README.md"), *sorted(pathlib.Path("docs").glob("*.md")), *GUIDES]
 # It has the links that a released README or program gives.
 RELEASED_LINKS = pathlib.Path("tests/program/released_links.md")
 MAX_GUIDE_WORDS = 1000  # five minutes of reading
