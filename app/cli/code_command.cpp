@@ -1,10 +1,14 @@
 // `raftarium code`: writes the listing of the Code tab as a Python program.
+#include <filesystem>
+
 #include "app/cli/flaw_options.h"
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
 #include "app/play/code/program_text.h"
 #include "app/system/assets.h"
 #include "app/system/exit_code.h"
+#include "app/system/file_system.h"
+#include "app/system/os/atomic_file.h"
 
 namespace app {
 namespace {
@@ -33,7 +37,15 @@ int write_code(const CodeOptions& options) {
                               std::string(explore::id_of(first)) + ", expected one of the two"};
     }
     const render::Catalog& catalog = std::get<Languages>(languages).get(options.language).catalog;
-    return write_output(options.out, program_text(listing, catalog), kExitSuccess);
+    const std::string text = program_text(listing, catalog);
+    // The file is meant to be edited, so a repeated command must not replace it.
+    std::error_code error;
+    if (!os::is_standard_output(options.out) && std::filesystem::is_regular_file(options.out, error)) {
+        const auto old_text = read_whole_file(options.out);
+        if (!std::holds_alternative<std::string>(old_text) || std::get<std::string>(old_text) != text)
+            return report_bad_input(options.out, "writing", "already exists, expected the name of a new file");
+    }
+    return write_output(options.out, text, kExitSuccess);
 }
 
 } // namespace
@@ -44,7 +56,7 @@ void add_code(Subcommand& program) {
     command.option("--out", "OUT", "The file to write, such as raft.py (default: standard output)", options.out);
     add_flaw_option(command, "--off", "RULE", "Leave out this rule", options.disabled_rules);
     add_flaw_option(command, "--mistake", "ID", "Write the code with this mistake", options.mistakes);
-    command.option("--lang", "LANG", "The language of the methods' comments: en, zh … (default: en)", options.language);
+    command.option("--lang", "LANG", "The language of the class's comments: en, zh … (default: en)", options.language);
     command.set_handler([&](const MediaBackend&) { return write_code(options); });
 }
 

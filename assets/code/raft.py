@@ -447,7 +447,7 @@ def message_for_trace(message: Message) -> dict[str, object]:
 
 
 if __name__ == "__main__":
-    arguments = sys.argv[1:] or ["1"]
+    arguments = sys.argv[1:] or ["1"]  #: main.arguments
     if len(arguments) > 1 or not arguments[0].isdecimal():
         sys.exit("usage: python3 raft.py [SEED] > trace.jsonl, where SEED is a whole number")
     Cluster(int(arguments[0])).play()

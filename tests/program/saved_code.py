@@ -74,11 +74,16 @@ class SavedCode(unittest.TestCase):
                 verdict = self.verdict(text)
                 self.assertIn(verdict.returncode, (0, 1), verdict.stderr)
 
+    def test_gives_the_mistake_about_half_of_the_nodes_a_cluster_in_which_it_matters(self):
+        text = self.code("--mistake", "half_is_majority")
+        self.assertTrue(any("violated" in self.verdict(text, seed).stdout for seed in range(1, 21)))
+
     def test_runs_with_chinese_comments(self):
         self.assertEqual(self.verdict(self.code("--lang", "zh")).returncode, 0)
 
     def test_refuses_what_it_cannot_write_and_keeps_the_old_file(self):
         refusals = {
+            "": "already exists",
             "--off nonsense": "vote_once_per_term",
             "--mistake nonsense": "length_before_term",
             "--off append_request_once": "vote_once_per_term",

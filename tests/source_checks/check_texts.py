@@ -2,9 +2,9 @@
 """check_texts.py ROOT: checks that the catalog has no unused key, and that English texts use one word for a crash.
 
 The program composes many keys, as in "rule." + id + ".says". A key therefore counts as used if it can be put together
-from string literals of the sources, and ids of the course and of the listing. This finds a text whose key, prefix, id or
-suffix has been removed. It does not prove that any code joins those particular parts; for statements, app.Statements
-checks that.
+from string literals of the sources, and ids of the course and of the listing. This finds a text whose key, prefix, id
+or suffix has been removed. It does not prove that any code joins those particular parts; for statements,
+app.Statements checks that.
 """
 
 import json

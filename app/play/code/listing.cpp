@@ -239,6 +239,8 @@ void CodeLibrary::load() const {
     changes_ = std::get<CodeChanges>(std::move(changes));
     for (const std::string_view row : rows_of_file(program))
         add_code_row(original_, row);
+    if (std::ranges::count(original_, kClassId, &CodeLine::id) == 0)
+        problem_ = problem_line((folder_ / "raft.py").string(), {"class Node", "has no tag, expected \"#: node\""});
 }
 
 const std::optional<std::string>& CodeLibrary::problem() const {

@@ -17,11 +17,16 @@ void add_python_comment(std::string& file, std::size_t indent, std::string_view 
     }
 }
 
+bool has_condition(const CodeLine& line) {
+    const std::string_view statement = std::string_view(line.rows.front()).substr(line.indent());
+    return statement.starts_with("if ") || statement.starts_with("elif ") || statement.starts_with("while ");
+}
+
 } // namespace
 
 std::string sentence_of(const CodeLine& line, const render::Catalog& catalog) {
     if (line.change != CodeLine::Change::Added) return std::string(catalog.get("code.line." + line.id));
-    const std::string does = card_of(line.flaw, catalog).does;
+    std::string does = card_of(line.flaw, catalog).does;
     if (!does.empty()) return does;
     return catalog.fill("code.without_rule", {{"rule", flaw_name(line.flaw, catalog)}});
 }
@@ -37,6 +42,8 @@ std::string program_text(const Listing& listing, const render::Catalog& catalog)
             add_python_comment(file, line.indent(), sentence_of(line, catalog));
         }
         const bool is_changed = line.change != CodeLine::Change::None;
+        if (is_in_class && !is_changed && has_condition(line))
+            add_python_comment(file, line.indent(), sentence_of(line, catalog));
         const bool continues_change =
             previous != nullptr && previous->change != CodeLine::Change::None && previous->flaw == line.flaw;
         if (is_changed && !continues_change) {

@@ -333,6 +333,7 @@ Outcome escape(const CommandState& state) {
     if (view_state.open_message() != 0 && !view_state.card_open && !state.overlays.menu_open) return {{OpenMessage{}}};
     if (view_state.compared_branch) return {{Compare{}}};
     if (view_state.zoomed_node) return {{ZoomToNode{}}};
+    if (view_state.tab == Tab::Code && view_state.has_rule_page()) return {{ExpandCodeLine{}}};
     if (state.panels.is_revealed) return {{ClosePanel{}}};
     if (view_state.selected) return {{Select{}}};
     if (state.why != nullptr) return {{ShowTab{Tab::Events}}};

@@ -119,11 +119,12 @@ void add_logs(LessonFocus& focus, const lesson::Step& content, const sim::World&
 } // namespace
 
 const lesson::PartPointer* pointer_at(const lesson::Step& step, Panel panel) {
+    const lesson::PartPointer* found = nullptr;
     for (const lesson::Pointer& pointer : step.pointers) {
         const auto* part = std::get_if<lesson::PartPointer>(&pointer);
-        if (part != nullptr && part->name == name_of(panel)) return part;
+        if (part != nullptr && part->name == name_of(panel) && (found == nullptr || found->line.empty())) found = part;
     }
-    return nullptr;
+    return found;
 }
 
 bool LessonFocus::points_at(Panel panel) const {

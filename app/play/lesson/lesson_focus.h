@@ -39,7 +39,7 @@ struct LessonFocus {
     TabSet pointed_tabs() const;
 };
 
-// Returns null if the step does not point at the panel.
+// Returns null if the step does not point at the panel. Of several pointers, the first that names a line counts.
 const lesson::PartPointer* pointer_at(const lesson::Step& step, Panel panel);
 
 // Returns the focus of a step in this state of the world. It depends on the world because messages come and go.

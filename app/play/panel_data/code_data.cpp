@@ -6,6 +6,7 @@
 #include "app/framework/text/short_text.h"
 #include "app/play/code/coverage.h"
 #include "app/play/code/line_search.h"
+#include "app/play/code/program_text.h"
 #include "app/play/text/caption_text.h"
 #include "raft/history/decision.h"
 #include "raft/sim/capabilities.h"
@@ -149,7 +150,14 @@ class CodeDataBuilder {
         if (const auto handler = listing.find(handler_)) add_method(*handler);
         for (const ExecutedLine& executed : data_.execution)
             add_method(executed.line);
-        if (data_.selected_line && !request.shows_all) add_method(*data_.selected_line);
+        if (data_.selected_line && !request.shows_all &&
+            std::ranges::count(methods, listing.method_of(*data_.selected_line)) == 0) {
+            // The tab scrolls to the selected line, so the step's heading would stand above the wrong method.
+            methods = {listing.method_of(*data_.selected_line)};
+            if (!data_.heading.empty()) data_.heading = text("code.other_method");
+            data_.nodes = {};
+            data_.at.reset();
+        }
         if (request.shows_all || methods.empty()) {
             methods.clear();
             for (std::size_t line = 0; line < listing.lines().size(); ++line)
@@ -159,13 +167,34 @@ class CodeDataBuilder {
             for (std::size_t line = method; line < listing.end_of_method(method); ++line)
                 data_.lines.push_back(line);
         }
-        if (const auto current = data_.current_line())
+        if (const auto current = data_.current_line()) {
+            data_.explanation = explanation_of(*current);
             data_.can_get_wrong = !library_.flaws_of(listing.lines()[*current]).empty();
+        }
         return std::move(data_);
     }
 
   private:
     std::string text(std::string_view key) const { return std::string(catalog_.get(key)); }
+
+    // A sentence such as "The vote is written to disk" is true only if its line runs, and if no flaw defeats it.
+    std::string explanation_of(std::size_t index) const {
+        const CodeLine& line = data_.listing->lines()[index];
+        const bool is_skipped = !data_.execution.empty() && find_executed(data_.execution, index) == nullptr;
+        const sim::Config correct = explore::with_flaws(session_.world().config, {});
+        const Listing& correct_listing = library_.listing_for(sim::effective_options(correct));
+        const bool has_flaw = std::ranges::any_of(
+            data_.listing->lines(), [](const CodeLine& other) { return other.change != CodeLine::Change::None; });
+        std::string sentence = sentence_of(line, catalog_);
+        if (has_flaw && line.change != CodeLine::Change::Added && correct_listing.find(line.id)) {
+            sentence = catalog_.fill("code.if_correct", {{"sentence", sentence}});
+        } else if (is_skipped) {
+            sentence = catalog_.fill("code.if_run", {{"sentence", sentence}});
+        }
+        if (!is_skipped && !line.is_removed()) return sentence;
+        return text(line.is_removed() ? "code.removed" : "code.not_run") + text("language.sentence_separator") +
+               sentence;
+    }
 
     // `event` is the index of the one that the deciding line is to explain.
     void add_step(const NodeStep& step, std::optional<std::size_t> event) {
@@ -178,6 +207,7 @@ class CodeDataBuilder {
         if (const std::optional<Outside> outside = outside_of(listing, step))
             return add_note(outside_note(*outside, step, session_.past().history(), catalog_));
         data_.execution = execution_of(listing, step, catalog_.names());
+        if (data_.execution.empty()) return; // an edited asset may lack the handler
         data_.deciding_line = deciding_line(listing, step, data_.execution, event);
     }
 
@@ -190,12 +220,16 @@ class CodeDataBuilder {
 
 } // namespace
 
+raft::Options listing_options(const sim::World& world) {
+    return sim::Capabilities(world).knows_all_rules() ? sim::effective_options(world.config) : figure_2_options();
+}
+
 const CodeData& CodeCache::update(const CodeLibrary& library, const Session& session,
                                   const history::MessageJourney* message, const CodeRequest& request,
                                   const render::Catalog& catalog, std::string_view language) {
     const PastOfRun past = session.past();
-    const Listing& listing = library.listing_for(sim::effective_options(session.world().config));
     const bool knows_steps = sim::Capabilities(session.world()).knows_all_rules();
+    const Listing& listing = library.listing_for(listing_options(session.world()));
     const bool has_ended = message != nullptr && session.now() >= message->ended_at;
     sim::Time at = has_ended ? message->ended_at : -1;
     if (message == nullptr && knows_steps) at = time_of_code(session, request.every_message);

@@ -39,11 +39,15 @@ struct CodeData {
     Execution execution = {};            // empty if no line is lit
     std::optional<std::size_t> deciding_line = {};
     std::optional<std::size_t> selected_line = {};
-    bool can_get_wrong = false; // a flaw changes the current line, or gets its rule wrong
+    std::string explanation = {}; // of the current line
+    bool can_get_wrong = false;   // a flaw changes the current line, or gets its rule wrong
 
     // The line that the tab explains, and keeps in view.
     std::optional<std::size_t> current_line() const { return selected_line ? selected_line : deciding_line; }
 };
+
+// Returns the options whose listing the tab shows. Those of another program are unknown, so it gets plain Figure 2.
+raft::Options listing_options(const sim::World& world);
 
 class CodeCache {
   public:

@@ -12,7 +12,7 @@ struct PanelPlacement {
     bool is_revealed = false;              // it is collapsed, and the user has opened it
     bool panel_and_request_box_fit = true; // side by side
     bool has_log_table = true;             // the logs are in a table instead of beside the nodes
-    bool card_hides_panel = false;         // the card of a message takes the side panel's place
+    bool card_hides_panel = false;         // a message's card takes the side panel's place; Code may be exempt
     bool card_hides_request_box = false;
     bool offers_next_item = false; // a button on the stage leads to the next item of the course
 };

@@ -299,10 +299,12 @@ void Session::continue_search() {
     if (status == EventSearch::Status::Searching) return;
     const EventSearch search = std::get<EventSearch>(std::exchange(activity_, Playback{}));
     if (status == EventSearch::Status::NotFound) {
-        // "Nothing happens" is more informative than "this event does not happen".
         pending_notice_ = search.not_found_notice();
         if (search.has_passed_outside_step()) pending_notice_->key = "sought.none_lit_line";
-        if (search.is_quiescent() && search.at() == search.from()) pending_notice_->key = "keys.why_quiet";
+        // "Nothing happens" is more informative than "this event does not happen", but offers no run with a line.
+        const bool quiet = search.is_quiescent() && search.at() == search.from();
+        if (quiet && !std::holds_alternative<LineExecuted>(search.target()))
+            pending_notice_ = Notice{.key = "keys.why_quiet", .values = {}};
     } else if (search.immediate()) {
         simulate_until(search.at());
         const std::vector<sim::Position> matches = positions_of_matches(search.target(), run_, {branch_, search.at()});

@@ -49,6 +49,7 @@ float stack_strips(float y, float width, std::optional<Placed<Plans>>&... strips
 struct RightColumn {
     std::optional<SidePanelPlan> side_panel = {};
     ImVec2 table_with_card = {}; // the size of the table together with the card of a message; 0 if it is not here
+    bool leaves_table_to_stage = false;
 };
 
 // The strips get their heights first. The stage and the right column then share the middle, which the strips leave.
@@ -77,6 +78,7 @@ class LayoutBuilder {
     float violation_panel_height(ImVec2 below_table) const;
     RightColumn plan_right_column(const render::Rect& middle);
     void make_space_for_message_card(RightColumn& column, const render::Rect& middle);
+    bool make_space_for_code(RightColumn& column, const render::Rect& middle, const render::View& view);
     void place_middle(const render::Rect& middle);
     void place_side_panel(const SidePanelPlan& plan, render::Rect rect);
     void place_stage(const render::Rect& rect, ImVec2 log_panel_size, float violation_height);
@@ -238,6 +240,7 @@ RightColumn LayoutBuilder::plan_right_column(const render::Rect& middle) {
 void LayoutBuilder::make_space_for_message_card(RightColumn& column, const render::Rect& middle) {
     // In em.
     constexpr float kMinSidePanelHeight = 10;
+    constexpr float kMinCodeHeight = 24;
     constexpr float kPitchAboveSidePanel = 2.4F;
     // A lesson's own card must not hide a panel that the lesson or the user wants to see.
     const bool is_opened_by_user = content_.data.message != nullptr;
@@ -253,6 +256,12 @@ void LayoutBuilder::make_space_for_message_card(RightColumn& column, const rende
     const float height = std::ceil(render::card_column_height(view, nodes, width, kPitchAboveSidePanel));
     const float max_height = middle.height - kMinSidePanelHeight * style_.em;
     const bool has_space_for_panel = has_column && height <= max_height;
+    const bool shows_code = is_opened_by_user && is_side_beside && column.side_panel->current_tab == Tab::Code;
+    if (shows_code && middle.height - height < kMinCodeHeight * style_.em &&
+        make_space_for_code(column, middle, view)) {
+        layout_.panels.card_hides_panel = !has_space_for_panel; // with any other tab
+        return;
+    }
     if (has_space_for_panel && is_side_beside) {
         // In a tall window, the table keeps its size when the card opens.
         const float with_usual_table =
@@ -265,6 +274,23 @@ void LayoutBuilder::make_space_for_message_card(RightColumn& column, const rende
     layout_.panels.card_hides_panel = !has_space_for_panel || column.side_panel.has_value();
     layout_.panels.card_hides_request_box = !has_column;
     column.side_panel.reset();
+}
+
+// The Code tab shows the handler of the open message, so it gets the whole column, and the table and the card move to
+// the stage. Returns false if they do not fit there.
+bool LayoutBuilder::make_space_for_code(RightColumn& column, const render::Rect& middle, const render::View& view) {
+    constexpr float kControlsHeight = 9; // em; of the request box and the caption
+    const int nodes = content_.world.node_count();
+    const float width = side_panel_width(style_, size_.x, /*has_log_table=*/false);
+    if (!render::fits_card_column(view, nodes, {middle.width - width, middle.height})) return false;
+    column.side_panel = plan_side_panel(style_, layout_.focus.tabs, content_, width, layout_.panels);
+    column.leaves_table_to_stage = true;
+    const render::Point above_controls{middle.width - width, middle.height - kControlsHeight * style_.em};
+    const float card_width = render::table_width_beside_ring(above_controls, style_.em);
+    layout_.panels.card_hides_request_box =
+        card_width <= 0 ||
+        above_controls.y < render::card_column_height(view, nodes, card_width, render::kTightRowPitch);
+    return true;
 }
 
 void LayoutBuilder::place_middle(const render::Rect& middle) {
@@ -285,7 +311,8 @@ void LayoutBuilder::place_middle(const render::Rect& middle) {
     const float width = side ? side->width : column.table_with_card.x;
     const render::Rect stage{0, middle.y, std::max(1.0F, middle.width - width), middle.height};
     float logs_height = column.table_with_card.y;
-    if (logs_height <= 0 && width > 0 && has_log_table()) logs_height = log_panel_height(middle.height);
+    if (logs_height <= 0 && width > 0 && has_log_table() && !column.leaves_table_to_stage)
+        logs_height = log_panel_height(middle.height);
     const float violation_height = logs_height > 0 ? violation_panel_height({width, middle.height - logs_height}) : 0;
     place_stage(stage, {logs_height > 0 ? width : 0, logs_height}, violation_height);
     const float above_side = logs_height + violation_height;

@@ -338,7 +338,7 @@ void suggestions(const Style& style) {
     help_heading(style, "help.try");
     const TextStyle text_style(style, kSmall);
     for (const std::string_view key : {"help.try_kill", "help.try_request", "help.try_partition", "help.try_slow",
-                                       "help.try_rewind", "help.try_why", "help.try_rules"}) {
+                                       "help.try_rewind", "help.try_why", "help.try_code"}) {
         text_colored("•", style.theme.muted_text);
         ImGui::SameLine(0, style.em * 0.5F);
         text_wrapped(style.text(key), style.theme.text);

@@ -6,7 +6,6 @@
 #include "app/framework/text/short_text.h"
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
-#include "app/play/code/program_text.h"
 #include "app/play/session/run_actions.h"
 #include "app/play/ui/side_panel/rule_page.h"
 #include "raft/sim/capabilities.h"
@@ -27,7 +26,14 @@ void node_choice(const Style& style, const CodeData& code, Actions& actions) {
     }
 }
 
-// The heading goes between the nodes and the button if it fits there, and otherwise below them.
+void save_button(const Style& style, const RunContext& context, Actions& actions) {
+    if (ImGui::Button(style.imgui_label("code.save", "save_code").c_str()))
+        actions.emplace_back(SaveProgram{listing_options(context.world)});
+    item_tooltip(style, style.text("code.save.about"));
+}
+
+// The row begins with the nodes or, above all the code, with the button that saves it. The heading follows if it fits
+// there, and otherwise goes below.
 void code_header(const Style& style, const RunContext& context, Actions& actions) {
     const CodeData& code = *context.data.code;
     const bool shows_all = context.view_state.shows_all_code;
@@ -38,21 +44,25 @@ void code_header(const Style& style, const RunContext& context, Actions& actions
     // The tab keeps the latest stop while time goes on.
     if (!heading.empty() && code.at && *code.at != context.session.now()) heading += " · " + seconds_text(*code.at);
 
-    const bool has_choice = code.nodes.size() > 1 && context.policy.controls_time;
-    if (has_choice) {
+    const bool has_save_button = shows_all && context.policy.arranges_panels;
+    const bool has_controls = has_save_button || (code.nodes.size() > 1 && context.policy.controls_time);
+    if (has_save_button) {
+        save_button(style, context, actions);
+    } else if (has_controls) {
         node_choice(style, code, actions);
-        ImGui::SameLine();
     }
+    if (has_controls) ImGui::SameLine();
     const CatalogScope texts(&style.catalog);
     const SymbolScope symbols(style, context.world.node_count());
     const float width = right - button - ImGui::GetCursorPosX();
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     const float heading_height = width > style.em * 8 ? wrapped_height(heading, width) : FLT_MAX;
-    const bool is_heading_in_row = heading_height < (has_choice ? 1.6F : 3) * ImGui::GetTextLineHeight();
+    const bool is_heading_in_row = heading_height < (has_controls ? 1.6F : 3) * ImGui::GetTextLineHeight();
     const float height = std::max(ImGui::GetFrameHeight(), is_heading_in_row ? heading_height : 0);
-    if (is_heading_in_row && !heading.empty())
+    if (is_heading_in_row && !heading.empty()) {
         draw_wrapped({corner.x, std::round(corner.y + (height - heading_height) / 2)}, width, heading,
                      style.theme.text);
+    }
     ImGui::Dummy({0, height});
     if (button > 0) {
         if (width >= 0) ImGui::SameLine();
@@ -90,22 +100,12 @@ void add_line_buttons(CodeFooter& footer, const Style& style, const RunContext& 
     }
 }
 
-// "The vote is refused" must not stand alone below a step that has granted it.
-std::string footer_sentence(const CodeData& code, std::size_t index, const render::Catalog& catalog) {
-    const CodeLine& line = code.listing->lines()[index];
-    std::string sentence = sentence_of(line, catalog);
-    if (line.is_removed()) return catalog.fill("code.if_kept", {{"sentence", sentence}});
-    if (code.execution.empty() || find_executed(code.execution, index) != nullptr) return sentence;
-    return catalog.fill("code.if_run", {{"sentence", sentence}});
-}
-
 CodeFooter plan_code_footer(const Style& style, const RunContext& context, float width) {
     const CodeData& code = *context.data.code;
     const std::optional<std::size_t> current = code.current_line();
     CodeFooter footer;
     if (!context.policy.controls_time) return footer; // the card of the lesson does the explaining
-    footer.text =
-        current ? footer_sentence(code, *current, style.catalog) : std::string(style.text("code.choose_line"));
+    footer.text = current ? code.explanation : std::string(style.text("code.choose_line"));
     if (current) add_line_buttons(footer, style, context, code.listing->lines()[*current]);
     const ImVec2 spacing = ImGui::GetStyle().ItemSpacing;
     footer.arrow_size = style.touch_size > 0 ? ImGui::GetFrameHeight() : 0;
@@ -145,9 +145,10 @@ void draw_code_footer(const Style& style, const CodeData& code, const CodeFooter
     ImGui::GetWindowDrawList()->AddLine({corner.x, line_y}, {corner.x + width, line_y}, to_u32(style.theme.border));
     text_wrapped(footer.text, style.theme.text, footer.is_one_row ? width - footer.buttons_width : width);
     if (footer.buttons_width <= 0) return;
-    if (footer.is_one_row)
+    if (footer.is_one_row) {
         ImGui::SetCursorScreenPos(
             {corner.x + width - footer.buttons_width + ImGui::GetStyle().ItemSpacing.x, corner.y});
+    }
     if (footer.arrow_size > 0) neighbour_buttons(style, code, footer.arrow_size, actions);
     for (const CodeFooter::Button& button : footer.buttons) {
         if (ImGui::Button(button.label.c_str())) {
@@ -161,12 +162,6 @@ void draw_code_footer(const Style& style, const CodeData& code, const CodeFooter
 }
 
 // --- The code ---
-
-void save_button(const Style& style, const RunContext& context, Actions& actions) {
-    if (ImGui::Button(style.imgui_label("code.save", "save_code").c_str()))
-        actions.emplace_back(SaveProgram{sim::effective_options(context.world.config)});
-    item_tooltip(style, style.text("code.save.about"));
-}
 
 // Returns the line that must be in view: the current one, or else the first that a flaw has changed.
 const CodeLayout::Line* anchor_line(const CodeData& code, const CodeLayout& layout) {
@@ -201,8 +196,6 @@ void CodeTab::show_code(const Style& style, const RunContext& context, Actions& 
         const SymbolScope symbols(style, context.world.node_count());
         text_wrapped(code.note, style.theme.muted_text);
     }
-    const bool is_complete = context.view_state.shows_all_code && context.policy.arranges_panels;
-    if (is_complete) save_button(style, context, actions);
     // The width does not depend on whether there is a scroll bar.
     const float width = ImGui::GetWindowWidth() - ImGui::GetStyle().ScrollbarSize;
     const CodeLayout& layout = layout_.get({context.data.code_version, width, style.em, style.presenting},
@@ -212,7 +205,7 @@ void CodeTab::show_code(const Style& style, const RunContext& context, Actions& 
         ImGui::SetScrollY(scroll_for(code, layout, ImGui::GetCursorPosY()));
     if (const std::optional<std::size_t> line = draw_code(style, code, layout, context.policy.controls_time))
         actions.emplace_back(SelectCodeLine{code.selected_line == line ? "" : code.listing->name_of(*line)});
-    if (is_complete) other_rules(style, context, actions);
+    if (context.view_state.shows_all_code && context.policy.arranges_panels) other_rules(style, context, actions);
 }
 
 void CodeTab::show(const Style& style, const RunContext& context, Actions& actions) {

@@ -166,26 +166,32 @@ struct CodePainter {
         return corner.y + line.bottom > draw.GetClipRectMin().y && corner.y + line.top < draw.GetClipRectMax().y;
     }
 
-    void draw_background(const CodeLayout::Line& line, bool is_hovered) const {
+    bool is_changed(const CodeLayout::Line& line) const {
+        return code.listing->lines()[line.index].change != CodeLine::Change::None;
+    }
+
+    void fill(const CodeLayout::Line& line, float width, render::Color color) const {
+        draw.AddRectFilled({corner.x, corner.y + line.top}, {corner.x + width, corner.y + line.bottom}, to_u32(color));
+    }
+
+    void draw_background(const CodeLayout::Line& line) const {
         const render::Theme& theme = style.theme;
-        const ImVec2 min{corner.x, corner.y + line.top};
-        const ImVec2 max{corner.x + layout.width, corner.y + line.bottom};
-        const bool is_changed = code.listing->lines()[line.index].change != CodeLine::Change::None;
-        const render::Color tint = is_changed ? theme.trouble : theme.accent;
-        if (line.has_run || is_changed) {
-            draw.AddRectFilled(min, max, to_u32(render::mixed(tint, theme.surface, line.is_decisive ? 0.2F : 0.07F)));
-        } else if (is_hovered) {
-            draw.AddRectFilled(min, max, to_u32(theme.sunken));
-        }
-        if (line.has_run) draw.AddRectFilled(min, {min.x + std::round(style.em * 0.2F), max.y}, to_u32(theme.accent));
-        if (code.selected_line == line.index) {
-            outlines::rect(draw, {min.x + 1, min.y + 1}, {max.x - 1, max.y - 1}, to_u32(theme.text), style.em * 0.2F,
-                           std::max(1.0F, style.em * 0.09F));
-        }
+        const render::Color tint = is_changed(line) ? theme.trouble : theme.accent;
+        if (line.has_run || is_changed(line))
+            fill(line, layout.width, render::mixed(tint, theme.surface, line.is_decisive ? 0.2F : 0.07F));
+        if (line.has_run) fill(line, std::round(style.em * 0.2F), theme.accent);
+    }
+
+    void draw_selection(const CodeLayout::Line& line, bool is_hovered) const {
+        if (is_hovered && !line.has_run && !is_changed(line)) fill(line, layout.width, style.theme.sunken);
+        if (code.selected_line != line.index) return;
+        outlines::rect(draw, {corner.x + 1, corner.y + line.top + 1},
+                       {corner.x + layout.width - 1, corner.y + line.bottom - 1}, to_u32(style.theme.text),
+                       style.em * 0.2F, std::max(1.0F, style.em * 0.09F));
     }
 
     render::Color color_of(const CodeLayout::Line& line, const CodeSpan& span) const {
-        if (code.listing->lines()[line.index].change != CodeLine::Change::None) return style.theme.trouble_text;
+        if (is_changed(line)) return style.theme.trouble_text;
         const bool is_dimmed = span.kind == CodeSpan::Kind::Faint || (!line.has_run && !code.execution.empty());
         return is_dimmed ? style.theme.muted_text : style.theme.text;
     }
@@ -276,6 +282,11 @@ CodeLayout lay_out_code(const Style& style, const CodeData& code, float width) {
 std::optional<std::size_t> draw_code(const Style& style, const CodeData& code, const CodeLayout& layout,
                                      bool is_selectable) {
     const ImVec2 corner = ImGui::GetCursorScreenPos();
+    // The backgrounds come before the buttons, so that they do not cover the ring of the keyboard focus.
+    const CodePainter painter{style, code, layout, corner};
+    for (const CodeLayout::Line& line : layout.lines) {
+        if (painter.is_visible(line)) painter.draw_background(line);
+    }
     // A line is much smaller than a touch target. A tap still chooses one, and the tab has buttons to correct a miss.
     const LineUnderPointer pointer = is_selectable && style.touch_size <= 0
                                          ? line_buttons(style, code, layout, corner)
@@ -283,9 +294,8 @@ std::optional<std::size_t> draw_code(const Style& style, const CodeData& code, c
     ImGui::SetCursorScreenPos(corner);
     ImGui::Dummy({layout.width, layout.height});
 
-    const CodePainter painter{style, code, layout, corner};
     for (const CodeLayout::Line& line : layout.lines) {
-        if (painter.is_visible(line)) painter.draw_background(line, pointer.hovered == line.index);
+        if (painter.is_visible(line)) painter.draw_selection(line, pointer.hovered == line.index);
     }
     for (const bool is_bold : {false, true}) {
         const TextStyle text_style(style, kSmall, is_bold ? render::Weight::Bold : render::Weight::Regular);

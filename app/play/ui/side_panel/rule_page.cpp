@@ -172,7 +172,7 @@ explore::Flaws flaws_of_page(const RunContext& context) {
 // A rule is listed only if the run can use it. DisregardCandidates is also listed with
 // Pre-Vote, which relies on it.
 bool is_relevant(raft::Rule rule, const raft::Options& options, const RulesData& rules) {
-    if (options.disabled_rules.contains(rule)) return true;
+    if (options.disabled_rules.contains(rule) || raft::is_in_figure_2(rule)) return true;
     if (raft::is_extension(rule)) {
         const bool has_pre_vote = options.extensions.contains(raft::Rule::PreVote);
         return options.extensions.contains(rule) || (rule == raft::Rule::DisregardCandidates && has_pre_vote);
@@ -219,10 +219,11 @@ void rule_page(const Style& style, const RunContext& context, Actions& actions) 
 void other_rules(const Style& style, const RunContext& context, Actions& actions) {
     const raft::Options& options = context.world.config.options;
     const Listing& listing = *context.data.code->listing;
+    const explore::Flaws expressible = context.code_library.expressible_flaws();
     bool has_title = false;
     for (const raft::RuleInfo& info : raft::kAllRules) {
-        const bool is_in_listing =
-            raft::is_in_figure_2(info.rule) || std::ranges::count(listing.lines(), info.rule, &CodeLine::rule) > 0;
+        const bool is_in_listing = explore::contains(expressible, info.rule) ||
+                                   std::ranges::count(listing.lines(), info.rule, &CodeLine::rule) > 0;
         if (is_in_listing || !is_relevant(info.rule, options, *context.data.rules)) continue;
         if (!std::exchange(has_title, true)) page_title(style, style.text("code.other_rules"));
         std::string name(style.text(rule_key(info.rule, options)));

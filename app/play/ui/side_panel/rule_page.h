@@ -19,7 +19,7 @@ struct RuleLesson {
 };
 RuleLesson lesson_without(raft::Rule rule);
 
-// Draws at ImGui's cursor. Requires RunView::has_rule_page().
+// Draws at ImGui's cursor. Requires ViewState::has_rule_page().
 void rule_page(const Style& style, const RunContext& context, Actions& actions);
 
 // Lists the rules that this run can use and the listing lacks, such as those of snapshots. Each opens its page.

@@ -73,5 +73,12 @@ TEST(Listing, reports_a_damaged_file_of_changes_with_its_line) {
     EXPECT_TRUE(library.listing_for({}).lines().empty());
 }
 
+TEST(Listing, reports_a_program_without_tags) {
+    const TempFolder folder;
+    std::filesystem::copy(assets() / "code", folder.path() / "code");
+    std::ofstream(folder.path() / "code" / "raft.py") << "class Node:\n    pass\n";
+    EXPECT_THAT(app::CodeLibrary(folder.path()).problem().value_or(""), testing::HasSubstr("raft.py: class Node: "));
+}
+
 } // namespace listing
 } // namespace app_tests

@@ -12,8 +12,8 @@ namespace {
 constexpr sim::Time kLineSearchTime = 300 * sim::kMillisecond;
 
 const app::CodeLibrary& library() {
-    static const app::CodeLibrary library(assets());
-    return library;
+    static const app::CodeLibrary kLibrary(assets());
+    return kLibrary;
 }
 
 // The detail of a heading or a note.
@@ -117,7 +117,7 @@ bool leaders_are_outside(const Phrase&, const Context& context) {
 const Registration kCode([](Registry& registry) {
     registry.labels({"code.*", "code.bug_comment", "code.handles", "code.handles_request"});
     // These are about the listing, whatever the run.
-    registry.general_texts({"code.line.*", "code.outside.*", "code.without_rule", "code.if_kept", "code.if_run"});
+    registry.general_texts({"code.line.*", "code.outside.*", "code.without_rule", "code.if_correct", "code.if_run"});
     add_heading_predicates(registry);
     registry.statement("sought.none_line", nobody_becomes_leader);
     registry.statement("sought.none_lit_line", leaders_are_outside);

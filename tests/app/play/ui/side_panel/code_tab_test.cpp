@@ -107,6 +107,28 @@ TEST_F(CodeTab, lights_the_handler_of_an_open_message_only_once_it_has_landed) {
     EXPECT_THAT(code().execution, IsEmpty());
 }
 
+TEST_F(CodeTab, stays_beside_the_card_of_a_message) {
+    for (const ImVec2 size : {ImVec2{1280, 720}, ImVec2{1600, 1000}, ImVec2{2560, 1440}}) {
+        for (const bool presenting : {false, true}) {
+            file::Scenario scenario = election_and_write();
+            scenario.config.options.nodes = 5;
+            open({.scenario = scenario, .settings = {.presenting = presenting}, .size = size, .at = 10 * kMs});
+            ui->apply(app::OpenMessage{(*ui->world().network.in_flight().begin())->id});
+            EXPECT_TRUE(ui->exists("follow_message")) << size.x << ' ' << presenting;
+            EXPECT_TRUE(ui->rect_of("line_vote.taken")) << size.x << ' ' << presenting;
+            ui->click("tab_events");
+            EXPECT_TRUE(ui->exists("tab_code")) << "the card must not cover the chosen tab";
+        }
+    }
+}
+
+TEST_F(CodeTab, does_not_put_the_heading_of_a_step_above_another_method) {
+    open(election_and_write(), 15 * kMs);
+    ui->apply(app::SelectCodeLine{"append.delete"});
+    EXPECT_EQ(first_id(), "append");
+    EXPECT_THAT(code().heading, HasSubstr("not part of the current step"));
+}
+
 TEST_F(CodeTab, names_what_is_outside_the_listing_and_gives_the_engines_reason) {
     file::Scenario scenario = election_and_write();
     scenario.config.options.extensions = {raft::Rule::PreVote};
@@ -118,10 +140,35 @@ TEST_F(CodeTab, names_what_is_outside_the_listing_and_gives_the_engines_reason) 
     EXPECT_TRUE(ui->exists("rule_next"));
 }
 
+TEST_F(CodeTab, leads_to_the_rule_of_figure_2_that_has_no_line) {
+    open(election_and_write(), 15 * kMs);
+    ui->click("all_code");
+    ui->choose({"rule_append_request_once"});
+    EXPECT_TRUE(ui->exists("replay_append_request_once"));
+    ui->press("Esc");
+    EXPECT_TRUE(ui->exists("all_code"));
+}
+
+TEST_F(CodeTab, says_when_the_sentence_of_a_line_is_not_about_this_step) {
+    const auto explanation = [&](const std::string& name) {
+        ui->apply(app::SelectCodeLine{name});
+        return code().explanation;
+    };
+    file::Scenario scenario = election_and_write();
+    open(scenario, 15 * kMs);
+    EXPECT_THAT(explanation("vote.persist"), testing::StartsWith("The vote is written"));
+    EXPECT_THAT(explanation("vote.refuse_taken"), testing::StartsWith("Not run in this step."));
+    scenario.config = explore::with_flaws(scenario.config, {*explore::find_flaw("vote_not_persisted")});
+    open(scenario, 15 * kMs);
+    EXPECT_THAT(explanation("vote.persist"), testing::StartsWith("In correct Raft:"));
+    EXPECT_THAT(explanation("-persist.vote"), testing::StartsWith("A flaw has removed"));
+}
+
 TEST_F(CodeTab, lights_nothing_in_an_imported_trace) {
     open(election_and_write(), 0);
     ui->apply(app::OpenFile{(assets() / "traces" / "two-leaders.jsonl").string()});
     EXPECT_THAT(code().note, HasSubstr("another program"));
+    EXPECT_TRUE(code().listing->find("ack.decrement")) << "the note calls it the code of Figure 2";
     EXPECT_THAT(code().execution, IsEmpty());
     ui->apply(app::SelectCodeLine{"vote.taken"});
     EXPECT_FALSE(ui->exists("run_to_line"));
