@@ -67,11 +67,12 @@ void frame_with_code(benchmark::State& state) {
     if (!bench::verify(state, languages.has_value(), "the catalogs cannot be loaded")) return;
     bench::HourProgram with_code(*languages, bench::one_hour_scenario());
     bench::HourProgram with_events(*languages, bench::one_hour_scenario());
-    constexpr sim::Time kStart = kHour - 60 * sim::kSecond;
+    constexpr sim::Time kStart = kHour - 100 * sim::kSecond;
     for (const auto& [program, tab] : {std::pair{&with_code, app::Tab::Code}, {&with_events, app::Tab::Events}}) {
         program->make_current();
         if (!bench::verify(state, program->go_to(kStart), "the hour was not played")) return;
         program->program().apply(app::ShowTab{tab});
+        program->program().apply(app::SetSpeed{1.0 / static_cast<double>(state.range(0))});
         program->set_playing(true);
     }
 
@@ -93,6 +94,6 @@ void frame_with_code(benchmark::State& state) {
 }
 
 BENCHMARK(frame_beside_demo)->Iterations(50)->Unit(benchmark::kMillisecond);
-BENCHMARK(frame_with_code)->Iterations(200)->Unit(benchmark::kMillisecond);
+BENCHMARK(frame_with_code)->ArgName("slowdown")->Arg(20)->Arg(1)->Iterations(200)->Unit(benchmark::kMillisecond);
 
 } // namespace

@@ -154,7 +154,8 @@ class CodeDataBuilder {
             std::ranges::count(methods, listing.method_of(*data_.selected_line)) == 0) {
             // The tab scrolls to the selected line, so the step's heading would stand above the wrong method.
             methods = {listing.method_of(*data_.selected_line)};
-            if (!data_.heading.empty()) data_.heading = text("code.other_method");
+            const bool is_changed = listing.lines()[*data_.selected_line].change != CodeLine::Change::None;
+            if (!data_.heading.empty()) data_.heading = text(is_changed ? "code.changed_method" : "code.other_method");
             data_.nodes = {};
             data_.at.reset();
         }
