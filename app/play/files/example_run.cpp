@@ -65,7 +65,8 @@ std::optional<ExampleRun> example_of_line(const std::filesystem::path& assets, c
         if (executes(example)) return example;
     }
 
-    // A line that all flawed clusters share may need another flaw than the cluster's own, so every other run has one.
+    // Every flawed listing has a few lines that only some flaws lead to, such as those for a second leader in a term.
+    // Half of these runs therefore try another flaw than the cluster's own.
     const explore::Flaws flaws = library.expressible_flaws();
     for (std::uint64_t seed = 0; seed < kMaxExampleSeeds; ++seed) {
         const bool has_other_flaw = seed % 2 == 1 && !config.options.is_correct_raft();
