@@ -31,6 +31,13 @@ void seek_to(app::Session& session, sim::Time at) {
     ASSERT_EQ(session.now(), at);
 }
 
+std::optional<app::Notice> notice_after(app::Session& session, const app::SessionAction& action) {
+    std::optional<app::Notice> notice = session.apply(action);
+    while (!session.settled())
+        session.tick(0);
+    return notice ? notice : session.take_notice();
+}
+
 const ImGuiWindow* window_of(std::string_view id) {
     for (const ImGuiWindow* window : ImGui::GetCurrentContext()->Windows) {
         const std::string_view path = window->Name;

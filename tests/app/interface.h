@@ -77,6 +77,9 @@ std::string read_text_file(const std::filesystem::path& file);
 // Pauses the session at this time and waits until it has settled.
 void seek_to(app::Session& session, sim::Time at);
 
+// Applies the action, waits for the end of a seek or search that it starts, and returns the resulting notice.
+std::optional<app::Notice> notice_after(app::Session& session, const app::SessionAction& action);
+
 // Returns the ImGui window with this id, such as "###timeline", or nullptr if it is not shown.
 const ImGuiWindow* window_of(std::string_view id);
 

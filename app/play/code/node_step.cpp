@@ -10,7 +10,8 @@ StepRecorder::StepRecorder(const sim::World& world, std::function<void(NodeStep&
         nodes_.push_back(server.node);
 }
 
-// Between two steps a node changes only if it crashes, and its next step is then a start, which has no earlier state.
+// A step begins with the state that the node's previous step has left. A crash also changes that state, but the step
+// after a crash is a start, whose lines do not depend on NodeStep::before.
 void StepRecorder::on_step(const sim::World& world, const sim::StepReport& report) {
     const raft::Node& node = world.servers[report.node].node;
     const auto* received = std::get_if<raft::Received>(&report.event);

@@ -10,7 +10,7 @@ namespace app {
 
 inline constexpr const char* kProgramFileName = "raft.py";
 
-// Returns the whole Python file. A comment explains each method and marks what a flaw has changed.
+// Returns the whole Python file. Comments explain the methods and conditions, and mark what a flaw has changed.
 std::string program_text(const Listing& listing, const render::Catalog& catalog);
 
 // Returns one sentence about the line, with its section of the paper. For a line that a flaw has added, it is about

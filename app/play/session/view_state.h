@@ -54,7 +54,7 @@ struct RunView {
     // The Code tab.
     std::optional<raft::NodeId> code_node; // see ShowCodeOf
     std::string code_line;                 // see SelectCodeLine
-    std::string expanded_line;             // see ExpandCodeLine, as for the next one
+    std::string expanded_line;             // this and expanded_rule are set by ExpandCodeLine
     std::optional<raft::Rule> expanded_rule;
 
     bool has_rule_page() const { return expanded_rule || !expanded_line.empty(); }

@@ -70,7 +70,7 @@ bool shows_safety_summary(const RunContent& context, const SidePanelPlan& plan) 
     // The Safety tab shows everything that the summary does.
     if (plan.current_tab == Tab::Safety) return false;
     if (context.session.past().history().verdict(context.session.now()).is_broken()) return true;
-    // The Code tab has a footer of its own, and on a phone the summary would take the space of an event.
+    // While nothing is broken, the summary gives way where space is short: on a phone, and below the Code tab's footer.
     const bool is_phone = plan.width >= context.window.size.x;
     const bool has_opened_safety_tab = context.window.settings.tabs.contains(Tab::Safety);
     return has_opened_safety_tab && !is_phone && plan.current_tab != Tab::Code;

@@ -77,16 +77,11 @@ void check_search_for_line(Moment& moment) {
     if (moment.seed() % 4 != 1) return; // searches take long
     app::Session session({.config = moment.run().config,
                           .inputs = sim::InputSequence(moment.run().inputs).until(moment.now()).to_vector()});
-    const auto settle = [&](const app::SessionAction& action) {
-        std::optional<app::Notice> notice = session.apply(action);
-        while (!session.settled())
-            session.tick(0);
-        return notice ? notice : session.take_notice();
-    };
     session.set_playing(false);
-    settle(app::GoTo{moment.now()});
+    notice_after(session, app::GoTo{moment.now()});
     if (session.now() != moment.now()) return; // in manual mode, time ends at the last input
-    const auto notice = settle(app::SeekForward{app::LineExecuted{"count.role", &library()}, true, kLineSearchTime});
+    const auto notice =
+        notice_after(session, app::SeekForward{app::LineExecuted{"count.role", &library()}, true, kLineSearchTime});
     if (notice && notice->key.starts_with("sought.")) moment.check(app::text_of(*notice, Moment::catalog()));
 }
 

@@ -10,6 +10,7 @@
 #include "raft/file/import/trace_json.h"
 #include "raft/sim/capabilities.h"
 #include "raft/why/what_if/rule_effect.h"
+#include "tests/app/interface.h"
 #include "tests/app/statements/statement.h"
 
 namespace app_tests::statements::notices {
@@ -116,17 +117,11 @@ void check_search_notices(Moment& moment) {
     if (moment.seed() % 4 != 0) return; // searches take long
     app::Session session({.config = moment.run().config,
                           .inputs = sim::InputSequence(moment.run().inputs).until(moment.now()).to_vector()});
-    const auto settle = [&](const app::SessionAction& action) {
-        std::optional<app::Notice> notice = session.apply(action);
-        while (!session.settled())
-            session.tick(0);
-        return notice ? notice : session.take_notice();
-    };
     session.set_playing(false);
     for (const app::SearchTarget& target : {app::SearchTarget(lesson::Condition(lesson::ClaimIs{why::HasLeader{}})),
                                             app::SearchTarget(app::PropertyViolated{})}) {
-        settle(app::GoTo{moment.now()});
-        const auto notice = settle(app::SeekForward{target, true, kNoticeSearchTime});
+        notice_after(session, app::GoTo{moment.now()});
+        const auto notice = notice_after(session, app::SeekForward{target, true, kNoticeSearchTime});
         if (notice && notice->key.starts_with("sought.")) moment.check(app::text_of(*notice, Moment::catalog()));
     }
 }
