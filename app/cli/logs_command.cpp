@@ -48,16 +48,19 @@ bool was_split_by_shell(const std::vector<std::string>& arguments) {
 // Returns the arguments as one text. Normally each argument is a log, and becomes a line.
 std::string typed_text(const std::vector<std::string>& arguments) {
     const char separator = was_split_by_shell(arguments) ? ' ' : '\n';
+    // Arguments with nothing but terms are logs, even if one of them looks like the indexes or a total.
+    const auto has_only_terms = [](const std::string& argument) {
+        return argument.find_first_not_of("0123456789 ,-@[]") == std::string::npos;
+    };
+    const bool are_logs = separator == '\n' && arguments.size() > 1 && std::ranges::all_of(arguments, has_only_terms);
     std::string text;
     for (const std::string& argument : arguments) {
+        if (are_logs) text.append(practice::marker_of(practice::LineRole::Log)).push_back(' ');
         const bool is_empty_log = file::normalize_text(argument).empty();
         text += is_empty_log ? "-" : argument;
         text += separator;
     }
-    // Arguments with nothing but terms are logs, even if the first counts up as indexes do.
-    const bool has_only_terms = text.find_first_not_of("0123456789 ,-@[]\n") == std::string::npos;
-    const bool are_logs = has_only_terms && separator == '\n' && arguments.size() > 1;
-    return are_logs ? practice::with_role(text, 1, practice::LineRole::Log) : text;
+    return text;
 }
 
 // Returns whether the argument is meant as the name of a file, even one that is missing.

@@ -66,9 +66,11 @@ std::string write_logs(const Logs& logs) {
         if (row.is_down) line += " (down)";
         return line;
     });
-    // A first log such as "1 2 3" needs a label if it could be read as the indexes of the columns.
-    const std::vector<TypedLine> lines = logs.size() > 1 ? roles_of_lines(text) : std::vector<TypedLine>();
-    if (!lines.empty() && lines[0].other_role) return "A: " + text;
+    // Without any label, a row could be taken for the indexes or a total, or the first column for the nodes' numbers.
+    if (logs.size() == 1) return text;
+    const auto read = parse_logs(text);
+    const auto* problem = std::get_if<LogsProblem>(&read);
+    if (problem != nullptr && problem->kind == LogsProblem::Kind::TwoReadings) return write_labelled_logs(logs, {});
     return text;
 }
 

@@ -75,6 +75,27 @@ TEST(LineRoles, are_in_doubt_for_a_row_that_may_be_a_log_but_has_another_shape) 
     EXPECT_TRUE(problem_in("Round 2 / S1: 1").doubtful_line.value().has_several_rows);
 }
 
+TEST(LineRoles, let_any_word_name_a_node_among_host_names) {
+    for (const char* text : {"us-east-1: 1 1 3\nus-east-2: 1 1\ntokyo: 1 1 3", "laptop,1,1,3\ndb01,1,1,\ndb02,1,1,3"})
+        EXPECT_EQ(read_logs(text).logs, kThreeLogsRead) << text;
+    EXPECT_EQ(read_logs("Ada: 1 1\nBoris\nChen: 1").logs, (Logs{{{1, 1}}, {}, {{1}}}));
+    EXPECT_EQ(read_logs("Ada: [1][1]\nBoris: [1]").logs, (Logs{{{1, 1}}, {{1}}}));
+    EXPECT_EQ(problem_in(kThreeLogs + "result: 1 1 3").doubtful_line.value().number, 4U);
+}
+
+TEST(LineRoles, are_in_doubt_for_a_total_that_is_written_like_the_logs) {
+    for (const char* text : {"1 1 3\n1 1\n1 1 3\n3 3 2", "Ada: 2 2\nBoris: 2 2\nChen: 2 3\nAnzahl: 3 3"})
+        EXPECT_EQ(problem_in(text).doubtful_line.value().number, 4U) << text;
+}
+
+TEST(FirstColumn, is_not_read_as_terms_if_it_may_number_the_nodes) {
+    const LogsProblem problem = problem_in("1,1,1,3\n2,1,1\n3,1,1,3");
+    EXPECT_EQ(read_logs(problem.other).logs, kThreeLogsRead);
+    const Logs as_terms{{{1, 1, 1, 3}}, {{2, 1, 1}}, {{3, 1, 1, 3}}};
+    EXPECT_EQ(read_logs(problem.word).logs, as_terms);
+    EXPECT_EQ(read_logs(write_logs(as_terms)).logs, as_terms);
+}
+
 TEST(LineRoles, are_settled_by_a_marker) {
     EXPECT_EQ(read_logs(kThreeLogs + "[remark] S4: 1 / 2").logs, kThreeLogsRead);
     EXPECT_EQ(read_logs(kThreeLogs + "[LOG] nextIndex: 4 3 4").logs[3].terms, (Terms{4, 3, 4}));
@@ -120,6 +141,16 @@ TEST(TypedState, names_the_leader_of_the_present) {
     for (const char* text : {"old leader: 1\nB: 1", "leader: 1 (down)\nB: 1", "next leader: 1 1\nB: 1", "K: 1\nL: 1",
                              "A: 1 (leader?)\nB: 1", "A (leader): 1\nB: 1\nA has crashed"})
         EXPECT_EQ(read_logs(text).states, VolatileStates(2)) << text;
+}
+
+TEST(TypedState, says_who_is_down) {
+    const std::string logs = "S1: 1 1\nS2 (leader): 1 1\n";
+    for (const char* line : {"Suppose S2 is down", "The leader has crashed.", "假设领导者已宕机"})
+        EXPECT_EQ(read_logs(logs + line).logs, (Logs{{{1, 1}}, {.terms = {1, 1}, .is_down = true}})) << line;
+    const TypedLogs typed = read_logs(kThreeLogs + "S1 was the leader of term 3 and has crashed\nThe leader is down");
+    EXPECT_TRUE(typed.logs[0].is_down);
+    EXPECT_EQ(typed.logs[0].current_term, std::nullopt);
+    EXPECT_THAT(typed.ignored, ElementsAre("was the leader of term 3", "The leader is down"));
 }
 
 TEST(TypedState, has_the_commit_index_of_a_row) {

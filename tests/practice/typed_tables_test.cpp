@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 
 #include <iostream>
+#include <set>
 
 #include "raft/core/join.h"
 #include "raft/practice/logs.h"
@@ -14,7 +15,7 @@ namespace {
 using Cells = std::vector<std::string>;
 
 enum class Layout : std::uint8_t { Colons, Spaces, Csv, Semicolons, Tabs, Markdown, Latex };
-enum class Naming : std::uint8_t { None, Numbered, Letters, ListItems, Servers, Chinese, FirstNames, Roles };
+enum class Naming : std::uint8_t { None, Numbered, Letters, ListItems, Servers, Chinese, FirstNames, Roles, Mixed };
 enum class Notation : std::uint8_t {
     Terms,
     Prefixed,
@@ -28,6 +29,8 @@ enum class Notation : std::uint8_t {
     GoFields
 };
 
+enum class StateLine : std::uint8_t { Unused, CommitIndexes, Terms, Leader, Down };
+
 struct WrittenTable {
     std::string clean;           // only the logs, and the indexes if nothing else gives them
     std::string text;            // with all that surrounds them
@@ -40,11 +43,12 @@ class TableWriter {
   public:
     explicit TableWriter(std::uint64_t seed) : random_(seed) {
         layout_ = one_in(3) ? Layout::Colons : static_cast<Layout>(below(7));
-        naming_ = one_in(4) ? Naming::Numbered : static_cast<Naming>(below(8));
+        naming_ = one_in(4) ? Naming::Numbered : static_cast<Naming>(below(9));
         // The later notations have commas or brackets around the log, so they do not stand in columns.
         notation_ = one_in(2) ? Notation::Terms : static_cast<Notation>(below(has_columns() ? 5 : 10));
         const bool has_dummy = notation_ == Notation::GoPrint || notation_ == Notation::GoFields;
         first_index_ = !has_dummy && one_in(6) ? 2 + below(300) : 1;
+        first_name_ = below(5);
         make_logs();
     }
 
@@ -72,6 +76,7 @@ class TableWriter {
     bool one_in(std::size_t count) { return below(count) == 0; }
     std::string pick(std::initializer_list<const char*> texts) { return texts.begin()[below(texts.size())]; }
     bool has_columns() const { return layout_ != Layout::Colons && layout_ != Layout::Spaces; }
+    bool has_free_names() const { return naming_ == Naming::FirstNames || naming_ == Naming::Mixed; }
     bool names_nodes() const { return naming_ != Naming::None && naming_ != Naming::Roles; }
 
     std::string name_of(NodeId node) const {
@@ -85,6 +90,8 @@ class TableWriter {
             case Naming::Chinese: return "节点" + number;
             case Naming::FirstNames: return std::array{"Ada", "Boris", "Chen", "Dana", "Emil"}[node];
             case Naming::Roles: return node == 0 ? "leader" : "follower";
+            case Naming::Mixed:
+                return std::array{"us-east-1", "tokyo", "us-east-2", "db01", "laptop"}[(node + first_name_) % 5];
         }
         return {};
     }
@@ -221,8 +228,7 @@ class TableWriter {
         if (naming_ == Naming::None &&
             (heads_labels || (heading.empty() && std::ranges::any_of(shown_, begins_like_header))))
             return;
-        if (naming_ == Naming::FirstNames && heading == "Knoten" && std::ranges::any_of(shown_, begins_like_header))
-            return;
+        if (has_free_names() && heading == "Knoten" && std::ranges::any_of(shown_, begins_like_header)) return;
         add_line(row_text(heading, indexes), LineRole::Indexes, is_needed);
         if (layout_ == Layout::Markdown) add_line("|---|---|---|", LineRole::Remark);
     }
@@ -235,9 +241,7 @@ class TableWriter {
             cells.push_back(entry_text(i, shown_[node][i]));
         if (notation_ >= Notation::List)
             cells = {'[' + raft::join(cells, notation_ == Notation::List ? ", " : " ") + ']'};
-        // Only a name of a series, such as S3, is an empty log by itself.
-        const bool may_be_bare = naming_ != Naming::None && naming_ != Naming::FirstNames;
-        if (cells.empty() && (!may_be_bare || one_in(2))) cells = {"-"};
+        if (cells.empty() && (naming_ == Naming::None || one_in(2))) cells = {"-"};
         add_line(row_text(names_[node], cells), LineRole::Log, /*is_needed=*/true);
     }
 
@@ -247,46 +251,43 @@ class TableWriter {
         for (std::size_t i = 0; i < width_; ++i)
             counts.push_back(
                 std::to_string(std::ranges::count_if(shown_, [i](const Terms& terms) { return terms.size() > i; })));
-        // Among first names, an unknown word is one more name, and among unlabelled logs no label is the usual one.
         std::string label = pick({"Total", "Copies", "合计", "副本数", "Stored", "Anzahl", ""});
-        const bool is_unknown = label == "Stored" || label == "Anzahl";
-        if (label.empty() ? naming_ == Naming::None : is_unknown && naming_ == Naming::FirstNames) label = "Sum";
+        // "2 2" below two logs without labels is the very text of a third log. Nor is a single log ever totalled.
+        const bool is_like_log = label.empty() && naming_ == Naming::None && counts.front() == counts.back();
+        if (is_like_log || counts.front() == "1") label = "Sum";
         add_line(row_text(label, counts), LineRole::Remark);
     }
-
-    // Returns false if an earlier line has given this kind of state.
-    bool is_first_line_of(std::size_t kind) { return !std::exchange(has_state_[kind], true); }
 
     void add_state() {
         TypedLogs& typed = table_.meaning_with_state;
         const auto node = static_cast<NodeId>(below(names_.size()));
         const std::string name = naming_ == Naming::ListItems ? names_[node].substr(1, 1) : names_[node];
-        const std::size_t kind = below(5);
-        if (kind > 0 && !is_first_line_of(kind)) return;
+        const auto kind = static_cast<StateLine>(below(5));
+        // A second line of one kind could contradict the first, and a leader that is down does not lead.
+        const StateLine subject = kind == StateLine::Down ? StateLine::Leader : kind;
+        if (kind != StateLine::Unused && !given_state_.insert(subject).second) return;
         Cells values;
         for (std::size_t i = 0; i < names_.size(); ++i)
             values.push_back(std::to_string(below(5) + 1));
-        if (kind == 0) {
+        if (kind == StateLine::Unused) {
             add_line(row_text(pick({"nextIndex", "matchIndex", "lastApplied", "next index", "match_index"}), values),
                      LineRole::State);
-        } else if (kind == 1) {
+        } else if (kind == StateLine::CommitIndexes) {
             for (std::size_t i = 0; i < values.size(); ++i)
                 typed.states[i].commit_index = std::stoull(values[i]);
             add_line(row_text(pick({"commitIndex", "commit index", "commit_index", "提交索引"}), values),
                      LineRole::State);
-        } else if (kind == 2) {
+        } else if (kind == StateLine::Terms) {
             for (std::size_t i = 0; i < values.size(); ++i)
                 typed.logs[i].current_term = std::stoull(values[i]);
             add_line(row_text(pick({"currentTerm", "Current term", "当前任期", "term"}), values), LineRole::State);
-        } else if (kind == 3 && names_nodes()) {
+        } else if (kind == StateLine::Leader && names_nodes()) {
             typed.states[node].is_leader = true;
             add_sentence(one_in(3) ? "Leader: " + name : name + pick({" is the leader", " 是领导者"}), LineRole::State);
-        } else if (names_nodes() && !has_state_[3]) {
-            has_state_[3] = true;
+        } else if (names_nodes()) {
             typed.logs[node].is_down = true;
             add_sentence(name + pick({" is down", " has crashed.", " 已宕机"}), LineRole::State);
         }
-        has_state_[4] = has_state_[3] = has_state_[3] || has_state_[4];
     }
 
     sim::Random random_;
@@ -294,10 +295,11 @@ class TableWriter {
     Naming naming_;
     Notation notation_;
     std::size_t first_index_;
+    std::size_t first_name_;   // of mixed names
     std::vector<Terms> shown_; // the logs from the first index on
     Cells names_;
     std::size_t width_ = 0;
-    std::array<bool, 5> has_state_{};
+    std::set<StateLine> given_state_;
     WrittenTable table_;
 };
 

@@ -75,6 +75,8 @@ LabelShape shape_of(const TypedRow& row) {
         shape.kind = Role;
     } else if (!shape.name.empty()) {
         shape.kind = Name;
+        shape.is_host_name = shape.is_plain && row.label.size() == 1 && without_digits(row.label[0].text).size() > 1 &&
+                             shape.series.ends_with('#') && numbered_word(row.label[0], kNodeWords).empty();
     } else {
         // A word after the entries, as in "1 2 (slow)", says nothing about the shape of the row.
         shape.kind = row.label_follows ? None : Text;

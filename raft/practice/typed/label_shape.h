@@ -21,6 +21,8 @@ struct LabelShape {
     std::string name = {};   // what identifies the node, in lower case: "s1" for "S1 leader"
     // The label has nothing but a role and a usual name of a node, unlike "Case 2" and "Leader election".
     bool is_plain = false;
+    // The name is freely chosen, and only happens to end with a number: "us-east-1" or "db01", unlike "S1" and "node1".
+    bool is_host_name = false;
 
     // Returns whether the name is this number in its series, as "S2" is "2".
     bool has_number(const std::string& number) const {

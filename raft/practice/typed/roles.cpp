@@ -96,7 +96,9 @@ RoleReading role_of_entries(const LogCandidate& log, const TableShape& shape) {
         if (!fits) return {LineRole::Remark}; // "Fall 2024"
         if (is_above_logs) return doubt;
     }
-    return fits && !shape.may_be_prose(log) ? RoleReading{LineRole::Log} : doubt;
+    if (!shape.may_be_prose(log)) return fits ? RoleReading{LineRole::Log} : doubt;
+    const bool is_title = !fits && is_above_logs && log.terms.size() == 1; // "After 2 elections"
+    return is_title ? RoleReading{LineRole::Remark} : doubt;
 }
 
 // --- Rows without entries ---
@@ -151,14 +153,15 @@ RoleReading role_without_entries(const TypedRow& row, const TableShape& shape, c
         const bool may_be_heading = logs.size() > 1 && std::ranges::all_of(logs, is_name);
         return (has_state && !row.facts.is_down) || may_be_heading ? kLogOrRemark : empty_log;
     }
-    if (is_only_label) return kLogOrRemark;
+    if (is_only_label) return label.is_host_name && shape.allows_text() ? empty_log : kLogOrRemark;
     const bool is_word = label.kind == LabelKind::Text && row.cells.empty() && row.label.size() == 1 &&
                          count_of(row.tokens, kLogWords) == 0;
-    if (!is_word || !(logs.empty() || shape.allows_text_label(row))) return {LineRole::Remark};
-    // A word among names such as "Alice" is a name if it stands between them, or below the only log.
     const bool follows_log = !logs.empty() && logs.front().row < &row;
-    const bool is_name =
-        shape.candidates().empty() || has_state || (follows_log && (next != logs.end() || logs.size() == 1));
+    const bool is_like_labels = logs.empty() || shape.allows_text_label(row);
+    if (!is_word || !(is_like_labels || (follows_log && shape.allows_text()))) return {LineRole::Remark};
+    // A word among names such as "Alice" is a name if it stands between them, or is written like the only one above it.
+    const bool is_name = shape.candidates().empty() || has_state ||
+                         (follows_log && (next != logs.end() || (logs.size() == 1 && is_like_labels)));
     return is_name ? empty_log : kLogOrRemark;
 }
 

@@ -39,16 +39,21 @@ bool is_assignment_of_number(const TypedRow& row) {
     return row.separator == "=" && row.cells.size() == 1;
 }
 
+// Returns whether the cells have nothing but numbers, blanks and brackets.
+bool has_only_terms(const TypedRow& row) {
+    return count_of(row.cells, Word) + count_of(row.cells, Symbol) == 0;
+}
+
 // Totals and rows of state are written so, and the entries of a log may be.
 bool has_bare_numbers(const TypedRow& row) {
-    return count_of(row.cells, Word) + count_of(row.cells, Symbol) == 0 && count_of(row.cells, Open) <= 1;
+    return has_only_terms(row) && count_of(row.cells, Open) <= 1;
 }
 
 // Returns whether the entries of both rows are set off from their labels alike, and begin in one notation.
 bool is_set_out_alike(const TypedRow& a, const TypedRow& b) {
     const Token& first = peek(a.cells, 0);
     const Token& second = peek(b.cells, 0);
-    const bool is_same_notation = first.kind == second.kind && has_bare_numbers(a) == has_bare_numbers(b);
+    const bool is_same_notation = first.kind == second.kind && has_only_terms(a) == has_only_terms(b);
     const auto follows_spaces = [](const Token& token) {
         return token.before.find_first_not_of(' ') == std::string::npos;
     };
@@ -120,8 +125,9 @@ void TableShape::find_notation() {
 void TableShape::find_labels(const TypedRows& rows) {
     std::map<LabelKind, int> kinds;
     std::map<std::string, int> series;
-    std::map<std::string, int> separators; // after labels of the kind Text
+    std::map<std::string, int> separators; // after freely chosen names
     std::pair<int, bool> best;             // the size of a series, and whether its names are plain
+    int host_names = 0;
     const auto is_setting = [](const LogCandidate& log) { return is_assignment_of_number(*log.row); };
     const bool has_only_settings = std::ranges::all_of(candidates_, is_setting);
     for (const LogCandidate& log : candidates_) {
@@ -129,7 +135,8 @@ void TableShape::find_labels(const TypedRows& rows) {
         if (((is_prose(log) || is_unreadable) && !log.has_label_of_node()) || (is_setting(log) && !has_only_settings))
             continue;
         ++kinds[log.row->label_follows && log.label.kind == LabelKind::Role ? LabelKind::None : log.label.kind];
-        if (log.label.kind == LabelKind::Text) ++separators[log.row->separator];
+        if (log.label.kind == LabelKind::Text || log.label.is_host_name) ++separators[log.row->separator];
+        if (log.label.is_host_name) ++host_names;
         if (log.label.kind != LabelKind::Name) continue;
         if (const std::pair rank(++series[log.label.series], log.label.is_plain); rank > best) {
             best = rank;
@@ -142,14 +149,19 @@ void TableShape::find_labels(const TypedRows& rows) {
     for (const TypedRow& row : rows) {
         if (!may_be_log(row) || !row.cells.empty() || shows_log(row)) continue;
         const LabelShape label = shape_of(row);
-        if (label.is_plain && label.kind == LabelKind::Name && label.series == series_) ++empty_logs;
+        if (label.is_plain && label.kind == LabelKind::Name && label.series == series_) {
+            ++empty_logs;
+            if (label.is_host_name) ++host_names;
+        }
         if (label.is_plain && label.kind == LabelKind::Role && kinds[LabelKind::Role] > 0) ++kinds[LabelKind::Role];
     }
     const int unlabelled = kinds[LabelKind::None];
     const int roles = kinds[LabelKind::Role];
     const int names = kinds[LabelKind::Name] + empty_logs;
     const int texts = kinds[LabelKind::Text];
-    allows_text_ = names <= 1 && texts > std::max(names, roles + unlabelled);
+    // Where some nodes have host names, any other word may be one too.
+    const int usual_names = names - host_names;
+    allows_text_ = usual_names <= 1 && texts + host_names > std::max(usual_names, roles + unlabelled);
     const int labelled = roles + names + (allows_text_ ? texts : 0);
     allows_no_label_ = unlabelled > labelled || (labelled <= 1 && !allows_text_);
     const bool has_series = best.first + empty_logs > 1;
@@ -190,6 +202,30 @@ bool TableShape::is_stray_letter(const LogCandidate& log) const {
            std::ranges::none_of(candidates_, is_neighbor);
 }
 
+// Returns whether the row counts, for each index, the logs above it that have an entry there.
+bool TableShape::is_total(const LogCandidate& log) const {
+    Terms counts;
+    for (const LogCandidate& other : std::span(candidates_.data(), &log)) {
+        if (is_prose(other) || may_be_prose(other) || is_title(other)) continue;
+        counts.resize(std::max(counts.size(), other.terms.size()));
+        for (std::size_t i = 0; i < other.terms.size(); ++i)
+            ++counts[i];
+    }
+    return has_bare_numbers(*log.row) && !counts.empty() && counts[0] > 1 && counts == log.terms;
+}
+
+// "Round 2" may be a title, as long as it stands above every row that is plainly a log.
+bool TableShape::is_title(const LogCandidate& log) const {
+    const auto is_plainly_log = [](const LogCandidate& other) {
+        const Tokens cells = other.row->cells;
+        const bool is_word_and_number = cells.size() == 1 && cells[0].is(Number) && cells[0].gap == Gap::Space;
+        return other.is_readable && loose_words_in(cells) == 0 && !(is_word_and_number && other.row->separator.empty());
+    };
+    const auto first_log = std::ranges::find_if(candidates_, is_plainly_log);
+    return log.label.kind == LabelKind::Text && first_log != candidates_.end() && &log < &*first_log &&
+           log.row->cells.size() == 1;
+}
+
 bool TableShape::name_fits(const LogCandidate& log) const {
     const TypedRow& row = *log.row;
     // "S1 acks: 1 2" is not a second log of S1.
@@ -207,6 +243,7 @@ bool TableShape::name_fits(const LogCandidate& log) const {
     // A name from another series fits if its entries look like a log.
     const bool is_initial_of_role = row.label[0].text == "L" || row.label[0].text == "F";
     const bool may_number_answer = log.label.series.size() == 1 && !series_.empty(); // "a) 2" or "1. 2"
+    if (log.label.is_host_name && allows_text_label(row)) return true;
     return !is_repeated_ || is_initial_of_role || has_usual_terms(log) || !has_numbers(row.cells) ||
            (!may_number_answer && begins_like_another(log, 1));
 }
@@ -226,14 +263,7 @@ bool TableShape::role_fits(const LogCandidate& log) const {
 bool TableShape::text_fits(const LogCandidate& log) const {
     const TypedRow& row = *log.row;
     if (log.label.is_plain || row.facts.is_leader || row.facts.is_down || count_of(row.tokens, "@") > 0) return true;
-    // "Round 2" may be a title, as long as it stands above every row that is plainly a log.
-    const auto is_plainly_log = [](const LogCandidate& other) {
-        const Tokens cells = other.row->cells;
-        const bool is_word_and_number = cells.size() == 1 && cells[0].is(Number) && cells[0].gap == Gap::Space;
-        return other.is_readable && loose_words_in(cells) == 0 && !(is_word_and_number && other.row->separator.empty());
-    };
-    const auto first_log = std::ranges::find_if(candidates_, is_plainly_log);
-    if (first_log != candidates_.end() && &log < &*first_log && row.cells.size() == 1) return false;
+    if (is_title(log) || is_total(log)) return false;
     const bool begins_like_log = begins_like_another(log, 2) || (!has_bare_numbers(row) && begins_like_another(log, 1));
     if (!allows_text_label(row))
         return begins_like_log && (!is_repeated_ || !has_bare_numbers(row)) && key_of(row.label[0]) == StateKey::None;
@@ -261,6 +291,9 @@ bool TableShape::unlabelled_row_fits(const LogCandidate& log) const {
     if (begins_with_state(log) && words_in(row.cells) == 0 && candidates_.size() > 1 &&
         std::ranges::count_if(candidates_, begins_with_state) == 1)
         return false;
+    // A total without a label cannot be told from a log, unless its numbers decrease, as terms do not.
+    const bool has_no_labels = candidates_.front().label.kind == LabelKind::None;
+    if (has_no_labels && !std::ranges::is_sorted(log.terms) && is_total(log)) return false;
     // The first log of Figure 7 has no label of its own.
     const bool leads = &log == &candidates_.front() && has_usual_terms(log) && begins_like_another(log, 2);
     return allows_no_label_ || row.facts.is_leader || row.facts.is_down || (leads && !counts_up(row.cells));

@@ -37,7 +37,9 @@ class TableShape {
     const LogCandidates& candidates() const { return candidates_; }
     // The series of most names, such as "s#", or nothing.
     const std::string& series() const { return series_; }
-    // Returns whether the logs have labels such as "Alice", and the row's label is followed by the same sign.
+    // Returns whether the logs have freely chosen names, such as "Alice" or "db01".
+    bool allows_text() const { return allows_text_; }
+    // Returns whether they have, and the row's label is followed by the same sign as theirs.
     bool allows_text_label(const TypedRow& row) const { return allows_text_ && row.separator == separator_; }
 
     // The following take an element of candidates().
@@ -53,6 +55,8 @@ class TableShape {
     void find_labels(const TypedRows& rows);
     bool begins_like_another(const LogCandidate& log, std::size_t count) const;
     bool is_stray_letter(const LogCandidate& log) const;
+    bool is_total(const LogCandidate& log) const;
+    bool is_title(const LogCandidate& log) const;
     bool name_fits(const LogCandidate& log) const;
     bool role_fits(const LogCandidate& log) const;
     bool text_fits(const LogCandidate& log) const;

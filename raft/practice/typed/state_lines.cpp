@@ -16,8 +16,8 @@ using enum Token::Kind;
 
 // They add nothing to a statement about the present.
 constexpr std::string_view kFillerWords =
-    "and is are has have the a an its of in for at with now currently new current both all 和 与 及 是 为 的 都 已 了 "
-    "当前 现在";
+    "and is are has have the a an its of in for at with now currently new current both all suppose assume that "
+    "和 与 及 是 为 的 都 已 了 当前 现在 假设 假定";
 constexpr std::string_view kChineseKeys = "当前任期 任期 已提交索引 提交索引 已提交";
 
 using LogRows = std::vector<TypedRow*>;
@@ -95,6 +95,14 @@ Fact role_fact(const Token& word) {
     return {StateKey::Role, word, false, 1, word.text};
 }
 
+// Returns the words from "was" up to "and" or "but". They are about the past, so they are reported as unused.
+std::optional<Fact> past_fact_at(Tokens tokens) {
+    if (!tokens[0].is("was were")) return std::nullopt;
+    const auto end = std::ranges::find_if(tokens, [](const Token& token) { return token.is("and but"); });
+    const Tokens past(tokens.begin(), end);
+    return Fact{.key = StateKey::Other, .size = past.size() + (end == tokens.end() ? 0 : 1), .text = text_of(past)};
+}
+
 // Reads "commitIndex: 2 2 1", which has one value for each log, and "commitIndex: S1=2, S2=1".
 std::optional<std::vector<Clause>> clauses_of_list(Tokens tokens, const NamedLogs& logs, bool is_marked) {
     const StateKey key = key_of(tokens[0]);
@@ -127,6 +135,12 @@ std::optional<std::vector<Clause>> clauses_of_list(Tokens tokens, const NamedLog
     return is_complete && !clauses.empty() ? std::optional(clauses) : std::nullopt;
 }
 
+// Returns whether the clause is "The leader is down".
+bool says_leader_is_down(const Clause& clause) {
+    return clause.subjects.empty() && clause.facts.size() == 2 && clause.facts[0].value.is(kLeaderWords) &&
+           clause.facts[1].value.is(kDownWords);
+}
+
 // Returns nothing unless every word and number is understood.
 std::vector<Clause> clauses_of(const TypedRow& row, const NamedLogs& logs) {
     std::vector<Token> words;
@@ -146,6 +160,7 @@ std::vector<Clause> clauses_of(const TypedRow& row, const NamedLogs& logs) {
         std::optional<Fact> fact = fact_at(rest);
         const bool is_role = token.is(kRoleWords) || token.is(kLeaderWords) || token.is(kDownWords);
         if (is_role) fact = role_fact(token);
+        if (!fact && !clauses.back().subjects.empty()) fact = past_fact_at(rest);
         const Mention mention = fact ? Mention{} : mention_at(rest, logs, is_marked);
         const bool is_complete = !clauses.back().subjects.empty() && !clauses.back().facts.empty();
         if (is_complete && (clauses.back().begins_with_subject ? mention.log != nullptr : is_role))
@@ -166,6 +181,7 @@ std::vector<Clause> clauses_of(const TypedRow& row, const NamedLogs& logs) {
         const auto says_leader = [](const Fact& fact) { return fact.value.is(kLeaderWords); };
         if (clause.subjects.size() > 1 && std::ranges::any_of(clause.facts, says_leader)) return false;
         if (!clause.subjects.empty()) return !clause.facts.empty();
+        if (says_leader_is_down(clause)) return clauses.size() == 1;
         const auto is_role = [](const Fact& fact) { return fact.key == StateKey::Role; };
         const auto is_other_role = [&](const Fact& fact) { return is_role(fact) && !says_leader(fact); };
         return clauses.size() == 1 && !std::ranges::all_of(clause.facts, is_role) &&
@@ -206,7 +222,7 @@ void apply_clauses(TypedRow& line, const NamedLogs& logs, bool with_subjects) {
             if (TypedRow* leader = only_leader(logs); !with_subjects && leader != nullptr) subjects = {leader};
             if (subjects.empty() && is_term_fact(fact) && line.marked)
                 std::ranges::transform(logs, std::back_inserter(subjects), &NamedLog::row);
-            if (!with_subjects && fact.key == StateKey::Role) continue;
+            if (!with_subjects && fact.value.is(kLeaderWords)) continue; // the word is the subject
             bool is_added = !subjects.empty();
             for (TypedRow* log : subjects)
                 is_added = log->facts.add(fact) && is_added;

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "raft/core/join.h"
 #include "raft/core/utf8.h"
 #include "raft/file/text/typed_text.h"
 #include "raft/practice/logs.h"
@@ -86,6 +87,27 @@ std::optional<LogsProblem> find_several_logs(const TypedRows& logs) {
             return LogsProblem{ProblemKind::SeveralLogs, i + 1, text_of(logs[i].tokens)};
     }
     return std::nullopt;
+}
+
+// The first column of "1,1,1", "2,1,1" and "3,1" may hold the numbers of the nodes. Read as terms, they would decrease.
+std::optional<LogsProblem> find_column_of_numbers(const TypedRows& logs) {
+    constexpr std::size_t kMinRows = 3;
+    if (logs.size() < kMinRows || logs.front().line == logs.back().line) return std::nullopt;
+    std::vector<Token> first_column;
+    for (const TypedRow& row : logs) {
+        if (row.marked || !row.label.empty() || count_of(row.cells, Number) != row.cells.size()) return std::nullopt;
+        first_column.push_back(peek(row.cells, 0));
+    }
+    const auto decreases = [](const TypedRow& row) {
+        return row.cells.size() > 1 && row.cells[1].value() < row.cells[0].value();
+    };
+    if (!counts_up(first_column) || std::ranges::none_of(logs, decreases)) return std::nullopt;
+    const auto as_terms = [](const TypedRow& row) { return text_of(row.cells); };
+    const auto as_labelled = [](const TypedRow& row) {
+        return row.cells[0].text + ": " + text_of(Tokens(row.cells).subspan(1));
+    };
+    return LogsProblem{ProblemKind::TwoReadings, 1, raft::join(logs, " / ", as_terms),
+                       raft::join(logs, " / ", as_labelled)};
 }
 
 // Returns whether the label calls the node the leader. The letter L does, unless it is one of K, L, M.
@@ -234,6 +256,7 @@ std::variant<TypedLogs, LogsProblem> read_table(std::string_view text) {
     if (const auto* problem = std::get_if<LogsProblem>(&found)) return *problem;
     const Tokens indexes = std::get<std::vector<Token>>(found);
     if (logs.size() > raft::kMaxNodes) return LogsProblem{ProblemKind::TooManyLogs, raft::kMaxNodes + 1};
+    if (const auto problem = find_column_of_numbers(logs)) return *problem;
 
     std::vector<Tokens> cells(logs.size());
     std::ranges::transform(logs, cells.begin(), &TypedRow::cells);
