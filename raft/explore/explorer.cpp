@@ -95,6 +95,7 @@ void Explorer::play_opening(const Moment& from) {
     opening_.now = from.at;
     sim::Cursor cursor(opening_.config);
     check::Judge judge(cursor.world());
+    past_.add_start(cursor.world());
     bool takes_control = false;
     const auto observe = [&](const sim::World& world, const sim::TraceEvent& event) {
         judge(world, event);

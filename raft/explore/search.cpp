@@ -48,7 +48,22 @@ struct CollectTraits {
     void operator()(const auto&) const { traits.needs_world = true; }
 };
 
+void add_commits(Past& past, const raft::Node& node) {
+    while (past.committed.last_index() < std::min(node.commit_index, node.log.last_index())) {
+        past.committed.append(node.log.at(past.committed.last_index() + 1));
+        past.commit_terms.push_back(node.current_term);
+    }
+}
+
 } // namespace
+
+// Like check::Monitor, this counts such an entry as committed in the term of the first node that knows of it.
+void Past::add_start(const sim::World& world) {
+    for (const sim::Server& server : world.servers) {
+        if (server.node.role == raft::Role::Leader) elected.push_back(server.node);
+        add_commits(*this, server.node);
+    }
+}
 
 void Past::operator()(const sim::World& world, const sim::TraceEvent& event) {
     const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
@@ -62,10 +77,7 @@ void Past::operator()(const sim::World& world, const sim::TraceEvent& event) {
     if (acted != nullptr) {
         const raft::Node& node = world.servers[event.node].node;
         had_configuration |= node.log.may_have_configuration();
-        while (committed.last_index() < std::min(node.commit_index, node.log.last_index())) {
-            committed.append(node.log.at(committed.last_index() + 1));
-            commit_terms.push_back(node.current_term);
-        }
+        add_commits(*this, node);
     }
     const auto* sent = std::get_if<sim::MessageEvent>(&event.payload);
     if (sent == nullptr || sent->kind != sim::MessageEvent::Kind::Sent) return;

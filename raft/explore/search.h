@@ -49,6 +49,8 @@ struct Past {
     bool is_broken = false;
     bool has_forced_steps = false; // take_control made a node act, which rules out the futures in which it acts later
 
+    // Records the leaders and the committed entries with which a run begins.
+    void add_start(const sim::World& world);
     // Records one event, so that a Past can be used as a sim::Listener.
     void operator()(const sim::World& world, const sim::TraceEvent& event);
 };

@@ -213,5 +213,22 @@ TEST(Completeness, a_run_that_was_played_is_never_proved_impossible) {
     EXPECT_GT(goals, runs / 10);
 }
 
+TEST(Completeness, a_run_that_begins_with_committed_entries_is_searched_from_its_start) {
+    const auto read = file::read_scenario(R"({"raftarium": 9, "nodes": 3, "leader": "A", "commit_index": {"A": 1},
+        "disks": {"A": {"log": [1]}, "B": {"log": [1]}}})");
+    const auto result_with = [&](const Flaws& flaws) {
+        Explorer explorer({.flaws = flaws,
+                           .from = Moment{std::get<file::Scenario>(read).config, {}, 0},
+                           .terms = 2,
+                           .log = 1,
+                           .accepts_stalls = false});
+        for (int turn = 0; turn < 1000 && explorer.status() == Explorer::Status::Running; ++turn)
+            explorer.advance(100'000);
+        return explorer.status();
+    };
+    EXPECT_EQ(result_with({}), Explorer::Status::Proved);
+    EXPECT_EQ(result_with({raft::Rule::VoteOnlyIfUpToDate}), Explorer::Status::Found);
+}
+
 } // namespace
 } // namespace explore
