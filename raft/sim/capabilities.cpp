@@ -5,11 +5,6 @@
 namespace sim {
 RAFTARIUM_ABI_BEGIN
 
-bool Capabilities::is_meaningless(Detail detail) const {
-    return detail == Detail::Value && world_ != nullptr && world_->clients.empty() &&
-           begins_with_foreign_commands(world_->config);
-}
-
 bool Capabilities::knows(Detail detail) const {
     return is_simulated() ? !is_meaningless(detail) : !trace_->nodes_reporting(detail).empty();
 }

@@ -38,7 +38,10 @@ struct LeaderReport {
 class Capabilities {
   public:
     // The capabilities at the world's current time.
-    explicit Capabilities(const World& world) : trace_(world.config.imported.get()), now_(world.now), world_(&world) {}
+    explicit Capabilities(const World& world)
+        : trace_(world.config.imported.get()),
+          now_(world.now),
+          lacks_value_(world.clients.empty() && begins_with_foreign_commands(world.config)) {}
     // The capabilities at the end of a run.
     explicit Capabilities(const Config& config) : trace_(config.imported.get()), now_(kLatest) {}
 
@@ -95,11 +98,11 @@ class Capabilities {
 
   private:
     bool is_simulated() const { return trace_ == nullptr; }
-    bool is_meaningless(Detail detail) const;
+    bool is_meaningless(Detail detail) const { return detail == Detail::Value && lacks_value_; }
 
     const ImportedTrace* trace_;
     Time now_;
-    const World* world_ = nullptr;
+    bool lacks_value_ = false;
 };
 
 RAFTARIUM_ABI_END
