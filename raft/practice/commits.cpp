@@ -106,8 +106,8 @@ CommitBounds commit_bounds_of(const ClusterState& state, std::size_t effort) {
     bounds.replicated = shortened.restored(
         last_replicated_in_its_term(shortened.state(), detail::majority_prefix(shortened.state().logs)));
     for (NodeId node = 0; node < state.logs.size(); ++node) {
-        // A leader's own commit index does not limit its own bound.
         const Index bound = search.max_commit_index(node, max_committed);
+        // Among the omitted entries, the commit index of term 1's leader limits the other nodes, but not that leader.
         const bool is_leader_of_term_1 = state.state_of(node).is_leader && state.logs[node].current_term == 1U;
         bounds.max_commit_indexes.push_back(is_leader_of_term_1 ? shortened.restored(bound)
                                                                 : shortened.restored_commit_bound(bound));

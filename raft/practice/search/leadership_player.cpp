@@ -259,17 +259,17 @@ class LeadershipPlayer {
             move({.kind = MoveKind::Deliver, .node = follower, .message = *number});
     }
 
-    // Lets followers acknowledge the entries up to `index` until they are committed. It begins with those whose own
-    // commit index cannot suffer from that.
+    // Lets followers acknowledge the entries up to `index` until they are committed. A follower that must end with a
+    // lower commit index is asked last, because the message could raise it.
     void commit(const Leadership& leadership, Index index) {
         const NodeId leader = leadership.leader;
         const CommitPlan& plan = leadership.commit_plan;
         append_up_to(leader, index);
-        for (const bool is_delicate : {false, true}) {
+        for (const bool must_stay_lower : {false, true}) {
             for (NodeId follower = 0; follower < node_count() && node(leader).commit_index < index; ++follower) {
                 const bool learns_less = plan.learns[follower] > 0 && plan.learns[follower] < index;
                 if (leadership.receives[follower] < index ||
-                    is_delicate != (learns_less || plan.keeps.contains(follower)))
+                    must_stay_lower != (learns_less || plan.keeps.contains(follower)))
                     continue;
                 send_up_to(leader, follower, index);
                 deliver(follower, leader);
