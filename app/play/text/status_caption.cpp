@@ -126,6 +126,25 @@ std::string reach_text(const sim::World& world, raft::NodeId node, const Catalog
                         {.node = node, .quorum = reached}, catalog);
 }
 
+raft::NodeSet followers_with_lost_entries(const sim::World& world, raft::NodeId leader) {
+    // With another flaw, a matchIndex may be too high although no entry was lost.
+    const raft::Options& options = world.config.options;
+    const raft::Node& node = world.servers[leader].node;
+    if (options.undermined_rules.empty() || !options.disabled_rules.empty() || !options.mistakes.empty() ||
+        node.role != raft::Role::Leader) {
+        return {};
+    }
+    raft::NodeSet followers;
+    for (const sim::Server& server : world.servers) {
+        const raft::Node& follower = server.node;
+        if (follower.id != leader && server.up && follower.current_term == node.current_term &&
+            node.match_index[follower.id] > follower.log.last_index()) {
+            followers.insert(follower.id);
+        }
+    }
+    return followers;
+}
+
 Caption caption_of_status(const why::Status& status, const sim::World& world, const Catalog& catalog) {
     switch (status.kind) {
         case StatusKind::SeveralLeaders: return caption_of_several_leaders(status, world, catalog);
@@ -141,8 +160,13 @@ Caption caption_of_status(const why::Status& status, const sim::World& world, co
         }
         case StatusKind::NoMajority:
         case StatusKind::NoLeader: return caption_without_leader(status, world, catalog);
-        default: return caption_of_leader(status, world, catalog);
+        default: break;
     }
+    Caption caption = caption_of_leader(status, world, catalog);
+    const raft::NodeSet behind = followers_with_lost_entries(world, status.node);
+    if (!behind.empty() && status.kind != StatusKind::Paused && status.kind != StatusKind::ReachesNoMajority)
+        caption.note = fill_caption("caption.lost_acknowledged", {.node = status.node, .nodes = behind}, catalog);
+    return caption;
 }
 
 Caption caption_of_cluster(const history::History& history, const sim::World& world, const Catalog& catalog) {

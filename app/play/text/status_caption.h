@@ -6,6 +6,9 @@
 
 namespace app {
 
+// Returns the running followers whose disks have lost entries that this leader knows them to have acknowledged.
+raft::NodeSet followers_with_lost_entries(const sim::World& world, raft::NodeId leader);
+
 // `status` must be one of this world.
 Caption caption_of_status(const why::Status& status, const sim::World& world, const render::Catalog& catalog);
 

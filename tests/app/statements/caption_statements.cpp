@@ -394,6 +394,24 @@ void add_repairs(Registry& registry) {
                    term_at(step.before.log, request.prev_log_index) != request.prev_log_term;
         });
     });
+    add(registry, {"caption.lost_acknowledged"}, [](const Line& line) {
+        const raft::Node& leader = line.node();
+        return line.leads() && line.each(line.nodes(), [&](const raft::Node& follower) {
+            const auto damages_disk = [&](const sim::TimedInput& timed) {
+                const auto* restart = std::get_if<sim::Restart>(&timed.input);
+                return restart != nullptr && timed.at <= line.world.now && restart->node == follower.id &&
+                       restart->fault != sim::StorageFault::None;
+            };
+            const auto goes_back = [&](const sim::World& future) {
+                const raft::Node& later = future.servers[leader.id].node;
+                return later.role == Role::Leader && later.current_term == leader.current_term &&
+                       later.next_index[follower.id] <= follower.log.last_index() + 1;
+            };
+            return std::ranges::any_of(line.context.moment.run().inputs, damages_disk) &&
+                   leader.match_index[follower.id] > follower.log.last_index() && line.never(goes_back);
+        });
+    });
+    registry.rare_in_one_form({"caption.lost_acknowledged"}); // a test of its own requires both forms
     add(registry, {"caption.backs_up"}, [](const Line& line) {
         return line.each(line.nodes(), [&](const raft::Node& follower) {
             return line.acts(BacksUp, [&](const Step& step) {

@@ -27,7 +27,7 @@ constexpr std::uint64_t kLongRunCount = 300;
 constexpr auto kProductiveSeeds = std::to_array<std::uint64_t>(
     {47,  48,  60,  62,  76,  81,  83,  84,  87,  89,  90,  92,  98,  99,  100, 101, 102, 106, 110, 114, 126,
      127, 133, 135, 139, 147, 150, 151, 155, 157, 158, 160, 163, 172, 175, 176, 180, 185, 189, 195, 201, 205,
-     207, 209, 210, 216, 218, 223, 228, 232, 242, 245, 248, 250, 252, 265, 266, 269, 271, 294, 297, 300});
+     207, 209, 210, 216, 218, 220, 223, 228, 232, 242, 245, 248, 250, 252, 265, 266, 269, 271, 294, 297, 300});
 
 // Every fifth seed also checks a stored counterexample, because random runs seldom reach the damage that a flaw can do.
 constexpr std::uint64_t kSeedsPerCounterexample = 5;
@@ -209,6 +209,22 @@ TEST(Statements, are_true_in_runs_that_begin_with_a_leader) {
     }
     EXPECT_GE(with_leader, 10);
     expect_none_false(findings);
+}
+
+TEST(Statements, say_why_followers_that_have_lost_entries_stay_behind) {
+    constexpr sim::Time kMs = sim::kMillisecond;
+    sim::testing::VariedRun run{
+        {}, {{0, sim::FireTimer{0}}, {100 * kMs, sim::Request{1, 0, {raft::Op::Set, 3}}}}, 900 * kMs};
+    for (const raft::NodeId node : {1, 2}) {
+        run.inputs.push_back({node * 300 * kMs, sim::Kill{node}});
+        run.inputs.push_back({node * 300 * kMs + kMs, sim::Restart{node, sim::StorageFault::LostEntry}});
+    }
+    FindingsByKey findings;
+    Moment(1, std::move(run), findings).check_all();
+    expect_none_false(findings);
+    const auto& found = findings["caption.lost_acknowledged"];
+    EXPECT_GT(found.singular_count, 0U);
+    EXPECT_GT(found.count, found.singular_count);
 }
 
 TEST(Statements, are_true_in_rare_situations) {
