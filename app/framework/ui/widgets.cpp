@@ -102,13 +102,15 @@ void pop_button_colors() {
     ImGui::PopStyleColor(4);
 }
 
-// Returns whether the last item was clicked since the mouse entered it. Its tooltip is then suppressed, because it
-// could cover the result of the click.
-bool pressed_since_hovered() {
+// Returns whether the last item was clicked since the mouse entered it, or has appeared where the last click was. Its
+// tooltip is then suppressed, because it could cover the result of the click.
+bool would_cover_result_of_click() {
     const ImGuiContext& imgui = *ImGui::GetCurrentContext();
     const bool enabled = (imgui.LastItemData.ItemFlags & ImGuiItemFlags_Disabled) == 0;
     const double hovered_since = imgui.Time - static_cast<double>(imgui.HoverItemDelayTimer);
-    return enabled && imgui.IO.MouseClickedTime[ImGuiMouseButton_Left] >= hovered_since;
+    const ImVec2 click = imgui.IO.MouseClickedPos[ImGuiMouseButton_Left];
+    const bool has_not_moved = imgui.IO.MousePos.x == click.x && imgui.IO.MousePos.y == click.y;
+    return enabled && (has_not_moved || imgui.IO.MouseClickedTime[ImGuiMouseButton_Left] >= hovered_since);
 }
 
 } // namespace
@@ -335,7 +337,7 @@ void item_tooltip(const Style& style, std::string_view text) {
     accessible_tooltip(text);
     constexpr ImGuiHoveredFlags kFlags =
         ImGuiHoveredFlags_DelayNormal | ImGuiHoveredFlags_NoSharedDelay | ImGuiHoveredFlags_AllowWhenDisabled;
-    if (!ImGui::IsItemHovered(kFlags) || pressed_since_hovered()) return;
+    if (!ImGui::IsItemHovered(kFlags) || would_cover_result_of_click()) return;
     const float max_width = std::min(style.em * kTooltipWidth, ImGui::GetIO().DisplaySize.x * 0.8F);
     push_popup_style(style);
     {

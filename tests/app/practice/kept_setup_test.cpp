@@ -46,6 +46,18 @@ TEST(KeptSituation, can_be_resumed_and_has_its_fields_after_a_restart) {
     EXPECT_EQ(editor.text(), text);
 }
 
+TEST(StartedSituation, has_no_tooltip_over_its_caption_while_the_pointer_rests) {
+    Interface ui;
+    open_setup(ui);
+    const render::Point start = ui.rect_of("exam.start").value().center();
+    ui.click("exam.start");
+    ui.run_frames(60);
+    EXPECT_EQ(window_of("##Tooltip"), nullptr);
+    ui.move_to({start.x + 5, start.y});
+    ui.run_frames(60);
+    EXPECT_NE(window_of("##Tooltip"), nullptr);
+}
+
 TEST(KeptSituation, keeps_a_field_that_cannot_be_read_and_forgets_all_after_clear) {
     const TempFolder folder;
     {
