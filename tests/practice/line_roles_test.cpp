@@ -39,6 +39,7 @@ TEST(LineRoles, keep_a_title_and_a_heading_from_voting) {
     EXPECT_THAT(roles_in(text), ElementsAre(Remark, Indexes, Log, Log, Log));
     EXPECT_EQ(read_logs(text).logs, kThreeLogsRead);
     EXPECT_EQ(read_logs("Server state after the crash\n" + kThreeLogs).logs, kThreeLogsRead);
+    EXPECT_EQ(roles_in(kThreeLogs + "What is committed?").back(), Remark);
     EXPECT_EQ(possibility_of(read_logs(text).logs).is_possible(), true);
 }
 

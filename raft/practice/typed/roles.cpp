@@ -46,7 +46,7 @@ bool is_headed_by_state(const TypedRow& row) {
 std::optional<LineRole> role_by_words(const TypedRow& row) {
     if (is_headed_by_index(row)) return LineRole::Indexes;
     if (is_comment_mark(row.tokens, 0)) return LineRole::Remark;
-    if (is_headed_by_state(row)) return LineRole::State;
+    if (is_headed_by_state(row)) return row.tokens.back().is("?") ? LineRole::Remark : LineRole::State;
     if (row.label.empty() || row.label_follows) return std::nullopt;
     const Token& first = row.label[0];
     const bool may_head_names = first.is(kNameWords) && row.cells.size() > 1 && counts_up(row.cells);
