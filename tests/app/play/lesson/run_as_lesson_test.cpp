@@ -7,6 +7,7 @@
 #include "raft/file/scenario/fingerprint.h"
 #include "raft/sim/cursor.h"
 #include "tests/app/interface.h"
+#include "tests/source_folder.h"
 
 namespace app_tests {
 namespace {
@@ -22,9 +23,9 @@ auto state_of_run_at(const sim::Config& config, const std::vector<sim::TimedInpu
     return file::fingerprint(cursor.world());
 }
 
-TEST(RunAsLesson, each_step_ends_in_the_state_of_its_bookmark_in_every_shipped_run) {
-    for (const char* folder : {"scenarios", "counterexamples"}) {
-        for (const std::filesystem::path& path : app::json_files(assets() / folder)) {
+TEST(RunAsLesson, each_step_ends_in_the_state_of_its_bookmark_in_shipped_runs_and_given_states) {
+    for (const char* folder : {"assets/scenarios", "assets/counterexamples", "tests/compatibility/given-state"}) {
+        for (const std::filesystem::path& path : app::json_files(tests::source_folder() / folder)) {
             SCOPED_TRACE(path);
             auto run = std::get<file::Scenario>(app::load_scenario(path.string()));
             const sim::Time end = run.until.value_or(sim::kSecond);
