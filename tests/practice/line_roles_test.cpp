@@ -80,8 +80,18 @@ TEST(LineRoles, let_any_word_name_a_node_among_host_names) {
     for (const char* text : {"us-east-1: 1 1 3\nus-east-2: 1 1\ntokyo: 1 1 3", "laptop,1,1,3\ndb01,1,1,\ndb02,1,1,3"})
         EXPECT_EQ(read_logs(text).logs, kThreeLogsRead) << text;
     EXPECT_EQ(read_logs("Ada: 1 1\nBoris\nChen: 1").logs, (Logs{{{1, 1}}, {}, {{1}}}));
+    EXPECT_EQ(read_logs("leader: 1 2\nBoris: 1 3").logs, (Logs{{{1, 2}}, {{1, 3}}}));
     EXPECT_EQ(read_logs("Ada: [1][1]\nBoris: [1]").logs, (Logs{{{1, 1}}, {{1}}}));
     EXPECT_EQ(problem_in(kThreeLogs + "result: 1 1 3").doubtful_line.value().number, 4U);
+}
+
+TEST(LineRoles, never_drop_a_line_that_may_be_a_node_or_count_one_that_may_be_the_indexes) {
+    EXPECT_EQ(read_logs("Logs\n#1: 1 1 3\n#2: 1 1\n#3: 1 1 3\nExplain.").logs, kThreeLogsRead);
+    EXPECT_EQ(read_logs("考虑下面的日志：\n甲：1 1 3\n乙：1 1\n丙：1 1 3").logs, kThreeLogsRead);
+    EXPECT_EQ(read_logs("Ada: T1 T2\nBoris: T1 <- behind").logs, (Logs{{{1, 2}}, {{1}}}));
+    for (const char* text : {"S1: 1 1\nBob\nS3: 1", "S1: 1 1\nserver: [1][2]\nS2: 1", "S1 1 1\nserver 1 2 3",
+                             "Knoten A: T1 T1\nKnoten B: T1 T1 up to date"})
+        EXPECT_EQ(problem_in(text).doubtful_line.value().number, 2U) << text;
 }
 
 TEST(LineRoles, are_in_doubt_for_a_total_that_is_written_like_the_logs) {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "raft/core/join.h"
+#include "raft/practice/typed/words.h"
 
 namespace practice::detail {
 RAFTARIUM_ABI_BEGIN
@@ -498,13 +499,6 @@ std::variant<TypedEntries, LogsProblem> entries_in(Grid grid, Tokens first_row, 
 }
 
 } // namespace
-
-std::optional<Token> prefixed_term(const Token& word) {
-    const std::size_t digits = word.text.find_last_not_of("0123456789") + 1;
-    const Token prefix{.text = word.text.substr(0, digits)};
-    if (digits == word.text.size() || !(prefix.is("t") || prefix.is(kTermWords))) return std::nullopt;
-    return Token{Number, word.gap, word.column, word.text.substr(digits)};
-}
 
 std::variant<TypedEntries, LogsProblem> read_cells(std::span<const Tokens> rows, Tokens indexes) {
     // Brackets around a whole row enclose its log, unless some row shows that they enclose entries: "(1,1) (2,1)".

@@ -1,9 +1,7 @@
 // The last step of reading typed logs: the cells become terms, by one notation for all rows.
 #pragma once
 
-#include <optional>
 #include <span>
-#include <string_view>
 #include <variant>
 
 #include "raft/practice/logs.h"
@@ -11,14 +9,6 @@
 
 namespace practice::detail {
 RAFTARIUM_ABI_BEGIN
-
-inline constexpr std::string_view kTermWords = "term 任期";
-
-// A command in parentheses may begin with one of these words, and is then never read as anything else.
-inline constexpr std::string_view kCommandWords = "command cmd op data value 命令";
-
-// Returns the number in a word such as "T3" or "term3".
-std::optional<Token> prefixed_term(const Token& word);
 
 // Returns the number of entries before the first of these indexes, which may be none.
 inline Index omitted_entries(Tokens indexes) {

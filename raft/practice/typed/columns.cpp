@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "raft/practice/typed/cells.h"
 #include "raft/practice/typed/words.h"
 
 namespace practice::detail {

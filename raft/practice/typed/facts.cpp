@@ -2,7 +2,6 @@
 
 #include <utility>
 
-#include "raft/practice/typed/cells.h"
 #include "raft/practice/typed/words.h"
 
 namespace practice::detail {

@@ -79,7 +79,9 @@ IsHeader is_header(const LogCandidate& candidate, LogsBelow logs) {
         constexpr std::size_t kUnlikelyLength = 5;
         const bool is_one_column = std::ranges::none_of(Tokens(row.label).subspan(1), follows_border);
         const bool is_evident = is_one_column && is_unlike_logs && (has_columns || row.cells.size() >= kUnlikelyLength);
-        return is_evident && std::ranges::all_of(logs, &LogCandidate::has_label_of_node) ? IsHeader::Yes : by_numbers;
+        if (!is_evident || !std::ranges::all_of(logs, &LogCandidate::has_label_of_node)) return by_numbers;
+        const auto has_host_name = [](const LogCandidate& log) { return log.label.is_host_name; };
+        return std::ranges::any_of(logs, has_host_name) ? IsHeader::Perhaps : IsHeader::Yes;
     }
     // A letter may stand for "index", unless it belongs to the series of the logs.
     if (candidate.label.series != "a" || row.is_list_item || word.is("a f l")) return IsHeader::No;

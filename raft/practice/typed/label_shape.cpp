@@ -4,7 +4,6 @@
 
 #include "raft/core/utf8.h"
 #include "raft/file/text/typed_text.h"
-#include "raft/practice/typed/cells.h"
 #include "raft/practice/typed/words.h"
 
 namespace practice::detail {

@@ -64,7 +64,7 @@ LineRole other_role_of(const TypedRow& row, bool is_above_logs) {
     if (is_state_key(row.tokens[0]) || row.tokens[0].is(kLeaderWords)) return LineRole::State;
     const std::vector<Token> numbers = indexes_in(row);
     const bool may_be_indexes =
-        has_adjacent_numbers(row.cells) && counts_up(numbers) && (is_above_logs || numbers[0].value() <= 1);
+        count_of(row.cells, Number) > 1 && counts_up(numbers) && (is_above_logs || numbers[0].value() <= 1);
     return may_be_indexes ? LineRole::Indexes : LineRole::Remark;
 }
 
@@ -76,7 +76,8 @@ RoleReading role_of_entries(const LogCandidate& log, const TableShape& shape) {
     });
     const RoleReading doubt{LineRole::Log, other_role_of(row, is_above_logs)};
     const bool fits = shape.fits(log);
-    const bool has_run_of_numbers = has_adjacent_numbers(row.cells);
+    const bool has_run_of_terms =
+        has_adjacent_numbers(row.cells) || (prefixed_term(peek(row.cells, 0)) && prefixed_term(peek(row.cells, 1)));
     const bool is_prose = shape.is_prose(log);
     // A row that is labelled like the logs is one even with a slip in it, which is then reported.
     const bool is_labelled_as_log =
@@ -86,13 +87,13 @@ RoleReading role_of_entries(const LogCandidate& log, const TableShape& shape) {
     if (is_prose) {
         const bool may_have_slip = fits && row.label.size() <= 1 && loose_words_in(row.cells) == 1;
         const bool has_stray_letter = row.label.empty() && row.cells.back().text.size() == 1 && row.cells.size() == 2;
-        if (may_have_slip && (has_run_of_numbers || has_stray_letter)) return {LineRole::Log};
+        if (may_have_slip && (has_run_of_terms || has_stray_letter)) return {LineRole::Log};
         const bool may_be_log = may_have_slip && (!row.separator.empty() || row.cells.size() > 2);
         const bool is_in_series =
             log.label.kind == LabelKind::Name && log.label.series == shape.series() && log.terms.size() > 1;
-        return has_run_of_numbers || may_be_log || is_in_series ? doubt : RoleReading{LineRole::Remark};
+        return has_run_of_terms || may_be_log || is_in_series ? doubt : RoleReading{LineRole::Remark};
     }
-    if (!log.is_readable && !has_run_of_numbers && all.size() > 1) {
+    if (!log.is_readable && !has_run_of_terms && all.size() > 1) {
         if (!fits) return {LineRole::Remark}; // "Fall 2024"
         if (is_above_logs) return doubt;
     }
@@ -119,6 +120,37 @@ bool has_log_elsewhere(const TypedRow& row, const LabelShape& label, const Typed
     });
 }
 
+// Returns whether the row is one word that may be a name. A Chinese sentence is one word too, but a long one.
+bool may_be_name(const TypedRow& row) {
+    constexpr std::size_t kMaxBytes = 18;
+    return row.cells.empty() && row.label.size() == 1 && row.label[0].text.size() <= kMaxBytes &&
+           count_of(row.tokens, kLogWords) == 0 && !row.tokens.back().ends_sentence;
+}
+
+// Returns the role of a row that is labelled like the logs and has no entries. It may be the label of the next row.
+RoleReading role_of_empty_log(const TypedRow& row, const LogCandidates& logs) {
+    const auto is_next_without_label = [&](const LogCandidate& log) {
+        return log.row == &row + 1 && log.label.kind == LabelKind::None;
+    };
+    return std::ranges::any_of(logs, is_next_without_label) ? kLogOrRemark : RoleReading{LineRole::Log};
+}
+
+// Decides for a single word, which may be a title or the name of a node with an empty log.
+RoleReading role_of_word(const TypedRow& row, const LogCandidates& logs, const TableShape& shape,
+                         const TypedRows& rows) {
+    if (logs.empty()) {
+        const auto has_numbers = [](const TypedRow& other) { return count_of(other.tokens, Number) > 1; };
+        return mentions_state(row) || std::ranges::none_of(rows, has_numbers) ? RoleReading{LineRole::Log}
+                                                                              : kLogOrRemark;
+    }
+    const bool follows_log = logs.front().row < &row;
+    const bool is_between_logs = follows_log && &row < logs.back().row;
+    if (!shape.allows_text()) return is_between_logs ? kLogOrRemark : RoleReading{LineRole::Remark};
+    if (!shape.allows_text_label(row) && !follows_log) return {LineRole::Remark};
+    const bool is_second_of_two = follows_log && logs.size() == 1 && shape.allows_text_label(row);
+    return is_between_logs || is_second_of_two || mentions_state(row) ? role_of_empty_log(row, logs) : kLogOrRemark;
+}
+
 // Decides for a row such as "S3:", "Bob", "S1 is the leader" or "Raft logs". Only the first two may be empty logs.
 RoleReading role_without_entries(const TypedRow& row, const TableShape& shape, const TypedRows& rows) {
     LogCandidates logs;
@@ -136,9 +168,7 @@ RoleReading role_without_entries(const TypedRow& row, const TableShape& shape, c
     }
     if (row.tokens.back().is("?")) return {LineRole::Remark};
 
-    const auto next = std::ranges::find_if(logs, [&](const LogCandidate& log) { return log.row > &row; });
-    const bool may_head_next_log = next != logs.end() && next->label.kind == LabelKind::None && next->row == &row + 1;
-    const RoleReading empty_log = may_head_next_log ? kLogOrRemark : RoleReading{LineRole::Log};
+    const RoleReading empty_log = role_of_empty_log(row, logs);
     if (label.kind == LabelKind::Name && (logs.empty() || label.series == shape.series())) {
         const bool is_name =
             label.is_plain || (row.cells.empty() && label.name.find(' ') != std::string::npos && row.label.size() == 2);
@@ -154,15 +184,8 @@ RoleReading role_without_entries(const TypedRow& row, const TableShape& shape, c
         return (has_state && !row.facts.is_down) || may_be_heading ? kLogOrRemark : empty_log;
     }
     if (is_only_label) return label.is_host_name && shape.allows_text() ? empty_log : kLogOrRemark;
-    const bool is_word = label.kind == LabelKind::Text && row.cells.empty() && row.label.size() == 1 &&
-                         count_of(row.tokens, kLogWords) == 0;
-    const bool follows_log = !logs.empty() && logs.front().row < &row;
-    const bool is_like_labels = logs.empty() || shape.allows_text_label(row);
-    if (!is_word || !(is_like_labels || (follows_log && shape.allows_text()))) return {LineRole::Remark};
-    // A word among names such as "Alice" is a name if it stands between them, or is written like the only one above it.
-    const bool is_name = shape.candidates().empty() || has_state ||
-                         (follows_log && (next != logs.end() || (logs.size() == 1 && is_like_labels)));
-    return is_name ? empty_log : kLogOrRemark;
+    return label.kind == LabelKind::Text && may_be_name(row) ? role_of_word(row, logs, shape, rows)
+                                                             : RoleReading{LineRole::Remark};
 }
 
 // --- The order of the rows ---

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "raft/file/text/typed_text.h"
-#include "raft/practice/typed/cells.h"
 #include "raft/practice/typed/label_shape.h"
 #include "raft/practice/typed/words.h"
 
@@ -290,7 +289,7 @@ std::vector<TypedRow*> rows_numbered_with(const std::string& word, TypedRows& ro
     const Tokens first = numbered[0]->cells;
     const bool may_be_heading = first.size() > 1 && first[1].gap == Gap::Space && counts_up(first);
     const bool is_outside_series = numbered.size() == 1
-                                       ? numbered[0] != &rows.back()
+                                       ? numbered[0] != &rows.back() || (rows.size() > 1 && first[0].is("1"))
                                        : numbered.size() > 2 && numbered[1]->cells[0].value() <= first[0].value() &&
                                              numbered[2]->cells[0].value() == numbered[1]->cells[0].value() + 1;
     if (may_be_heading && is_outside_series) numbered.erase(numbered.begin());

@@ -34,7 +34,13 @@ bool has_usual_terms(const LogCandidate& log) {
     return log.row->cells.size() > 1 && log.is_readable && std::ranges::is_sorted(log.terms);
 }
 
-// "n = 3"
+// Returns whether the row has the numbers 1, 2, 3 …, in any notation.
+bool may_be_indexes(const LogCandidate& log) {
+    Term index = 0;
+    return log.terms.size() > 1 && std::ranges::all_of(log.terms, [&](Term term) { return term == ++index; });
+}
+
+// Returns whether the row is like "n = 3".
 bool is_assignment_of_number(const TypedRow& row) {
     return row.separator == "=" && row.cells.size() == 1;
 }
@@ -161,9 +167,10 @@ void TableShape::find_labels(const TypedRows& rows) {
     const int texts = kinds[LabelKind::Text];
     // Where some nodes have host names, any other word may be one too.
     const int usual_names = names - host_names;
-    allows_text_ = usual_names <= 1 && texts + host_names > std::max(usual_names, roles + unlabelled);
+    const int free_names = texts + host_names;
+    allows_text_ = usual_names <= 1 && free_names > std::max(usual_names, unlabelled) && free_names >= roles;
     const int labelled = roles + names + (allows_text_ ? texts : 0);
-    allows_no_label_ = unlabelled > labelled || (labelled <= 1 && !allows_text_);
+    allows_no_label_ = unlabelled > labelled || (labelled + texts <= 1 && !allows_text_);
     const bool has_series = best.first + empty_logs > 1;
     is_repeated_ = has_series || roles > 1 || (allows_text_ && texts > 1) || (allows_no_label_ && unlabelled > 1);
     if (!has_series && (is_repeated_ || (!best.second && roles + unlabelled > 0))) series_.clear();
@@ -262,6 +269,12 @@ bool TableShape::role_fits(const LogCandidate& log) const {
 
 bool TableShape::text_fits(const LogCandidate& log) const {
     const TypedRow& row = *log.row;
+    // "server" alone heads the indexes, unless the logs have that label too.
+    const auto has_same_label = [&](const LogCandidate& other) {
+        return text_of(other.row->label) == row.label[0].text;
+    };
+    if (row.label[0].is(kNodeWords) && may_be_indexes(log) && std::ranges::count_if(candidates_, has_same_label) == 1)
+        return false;
     if (log.label.is_plain || row.facts.is_leader || row.facts.is_down || count_of(row.tokens, "@") > 0) return true;
     if (is_title(log) || is_total(log)) return false;
     const bool begins_like_log = begins_like_another(log, 2) || (!has_bare_numbers(row) && begins_like_another(log, 1));
@@ -292,11 +305,11 @@ bool TableShape::unlabelled_row_fits(const LogCandidate& log) const {
         std::ranges::count_if(candidates_, begins_with_state) == 1)
         return false;
     // A total without a label cannot be told from a log, unless its numbers decrease, as terms do not.
-    const bool has_no_labels = candidates_.front().label.kind == LabelKind::None;
-    if (has_no_labels && !std::ranges::is_sorted(log.terms) && is_total(log)) return false;
+    if (!std::ranges::is_sorted(log.terms) && is_total(log)) return false;
     // The first log of Figure 7 has no label of its own.
     const bool leads = &log == &candidates_.front() && has_usual_terms(log) && begins_like_another(log, 2);
-    return allows_no_label_ || row.facts.is_leader || row.facts.is_down || (leads && !counts_up(row.cells));
+    return allows_no_label_ || row.facts.is_leader || row.facts.is_down ||
+           (leads && !counts_up(row.cells) && !may_be_indexes(log));
 }
 
 bool TableShape::fits(const LogCandidate& log) const {

@@ -6,6 +6,7 @@
 
 #include "raft/core/utf8.h"
 #include "raft/file/text/typed_text.h"
+#include "raft/practice/typed/words.h"
 
 namespace practice::detail {
 RAFTARIUM_ABI_BEGIN
@@ -180,8 +181,31 @@ TokenRow without_separators(Tokens tokens) {
     }
     while (!row.empty() && row.back().is_implied)
         row.pop_back();
-    if (!row.empty() && row.back().is(".")) row.pop_back();
+    if (!row.empty() && row.back().is(".")) {
+        row.pop_back();
+        if (!row.empty()) row.back().ends_sentence = true;
+    }
     return row;
+}
+
+// In "#1: 1 2" above "#2: 1", the sign belongs to the names, and begins no comment.
+void join_number_signs(std::vector<TextRow>& rows) {
+    std::vector<Token> numbers;
+    std::vector<std::pair<TokenRow*, std::ptrdiff_t>> signs; // each row that has one, and its position
+    for (TextRow& row : rows) {
+        const std::size_t at = row.tokens[0].is("-") ? 1 : 0; // after a bullet
+        const Token& number = peek(row.tokens, at + 1);
+        if (!peek(row.tokens, at).is("#") || !number.is(Number) || number.gap != Gap::None) continue;
+        numbers.push_back(number);
+        signs.emplace_back(&row.tokens, at);
+    }
+    if (numbers.size() < 2 || !counts_up(numbers)) return;
+    for (const auto& [tokens, at] : signs) {
+        const auto sign = tokens->begin() + at;
+        sign->kind = Word;
+        sign->text += sign[1].text;
+        tokens->erase(sign + 1);
+    }
 }
 
 // --- Several logs in one line ---
@@ -398,10 +422,18 @@ bool is_node_name(const Token& word) {
     return word.is(Word) && (word.text.size() == 1 || is_one_of(word.text.back(), kDigits));
 }
 
+std::optional<Token> prefixed_term(const Token& word) {
+    const std::size_t digits = word.text.find_last_not_of("0123456789") + 1;
+    const Token prefix{.text = word.text.substr(0, digits)};
+    if (digits == word.text.size() || !(prefix.is("t") || prefix.is(kTermWords))) return std::nullopt;
+    return Token{Number, word.gap, word.column, word.text.substr(digits)};
+}
+
 bool is_comment_mark(Tokens tokens, std::size_t at) {
     if (tokens[at].is("# // %")) return true;
     // An arrow points at the log, unless it is part of a command such as "x <- 5".
-    return at > 0 && tokens[at].is("<- <-- ←") && !tokens[at - 1].is(Word) && !peek(tokens, at + 1).is(Number);
+    if (at == 0 || !tokens[at].is("<- <-- ←") || peek(tokens, at + 1).is(Number)) return false;
+    return !tokens[at - 1].is(Word) || prefixed_term(tokens[at - 1]).has_value();
 }
 
 std::vector<SourceLine> source_lines(std::string_view text) {
@@ -438,6 +470,7 @@ std::vector<TextRow> split_into_rows(std::string_view text) {
             rows.push_back({std::move(split[i]), line.line, is_marked ? line.marked : std::nullopt});
         }
     }
+    join_number_signs(rows);
     for (std::size_t i = 0; i < source.size(); ++i) {
         if (!is_kept_whole(source[i])) continue;
         std::string line = without_markup(plain_text(source[i].text));

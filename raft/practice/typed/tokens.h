@@ -30,8 +30,9 @@ struct Token {
     Gap gap = Gap::None;
     std::size_t column = 0; // in characters, from 0
     std::string text;
-    std::string before = {}; // the spaces, separators and marks between the previous token and this one
-    bool is_implied = false; // a Blank that stands for nothing between two column separators
+    std::string before = {};    // the spaces, separators and marks between the previous token and this one
+    bool is_implied = false;    // a Blank that stands for nothing between two column separators
+    bool ends_sentence = false; // it is the last of its row, and a full stop followed it
 
     // Returns whether the text, in any letter case, is one of these words, which spaces separate.
     bool is(std::string_view words) const;
@@ -66,6 +67,9 @@ std::string exact_text_of(Tokens tokens);
 
 // Returns whether the word looks like the name of a node: "a", "S1", "node3".
 bool is_node_name(const Token& word);
+
+// Returns the number in a word such as "T3" or "term3".
+std::optional<Token> prefixed_term(const Token& word);
 
 // Returns whether the token at `at` is a symbol that begins a comment: "#", "//", "%", or an arrow to the left.
 bool is_comment_mark(Tokens tokens, std::size_t at);

@@ -20,6 +20,9 @@ inline constexpr std::string_view kPastWords = "old former previous stale depose
 inline constexpr std::string_view kDownWords =
     "down crashed offline dead failed stopped killed 宕机 崩溃 已宕机 已崩溃 故障 离线 ✗ ✘ ❌ †";
 inline constexpr std::string_view kLogWords = "log logs terms entries 日志";
+inline constexpr std::string_view kTermWords = "term 任期";
+// A command in parentheses may begin with one of these words, and is then never read as anything else.
+inline constexpr std::string_view kCommandWords = "command cmd op data value 命令";
 inline constexpr std::string_view kIndexWords =
     "index indexes indices idx logindex log_index slot position pos entry nr no offset lsn 索引 日志索引 下标 序号 "
     "位置";
