@@ -29,7 +29,7 @@ enum class Notation : std::uint8_t {
     GoFields
 };
 
-enum class StateLine : std::uint8_t { Unused, CommitIndexes, Terms, Leader, Down };
+enum class StateLine : std::uint8_t { Unused, CommitIndex, CurrentTerm, Leader, Down };
 
 struct WrittenTable {
     std::string clean;           // only the logs, and the indexes if nothing else gives them
@@ -272,12 +272,12 @@ class TableWriter {
         if (kind == StateLine::Unused) {
             add_line(row_text(pick({"nextIndex", "matchIndex", "lastApplied", "next index", "match_index"}), values),
                      LineRole::State);
-        } else if (kind == StateLine::CommitIndexes) {
+        } else if (kind == StateLine::CommitIndex) {
             for (std::size_t i = 0; i < values.size(); ++i)
                 typed.states[i].commit_index = std::stoull(values[i]);
             add_line(row_text(pick({"commitIndex", "commit index", "commit_index", "提交索引"}), values),
                      LineRole::State);
-        } else if (kind == StateLine::Terms) {
+        } else if (kind == StateLine::CurrentTerm) {
             for (std::size_t i = 0; i < values.size(); ++i)
                 typed.logs[i].current_term = std::stoull(values[i]);
             add_line(row_text(pick({"currentTerm", "Current term", "当前任期", "term"}), values), LineRole::State);

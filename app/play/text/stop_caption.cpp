@@ -377,9 +377,8 @@ class StopWriter {
         facts_.other_term = value_of(node_event().reason, raft::Fact::PrevTerm).value_or(0);
         say("caption.rejects", is_for_log ? "caption.rejects.log" : "caption.outdated_term");
         const raft::NodeSet behind = followers_with_lost_entries(world_, record().peer);
-        if (is_for_log && facts_.nodes.without(behind).empty())
-            caption_.note =
-                fill_caption("caption.lost_acknowledged", {.node = record().peer, .nodes = behind}, catalog_);
+        if (!is_for_log || !facts_.nodes.without(behind).empty()) return;
+        caption_.note = fill_caption("caption.lost_acknowledged", {.node = record().peer, .nodes = behind}, catalog_);
     }
 
     // If each of facts_.nodes has replaced just the entry at facts_.index, with another command, adds both commands to
