@@ -80,6 +80,7 @@ TEST(LineRoles, let_any_word_name_a_node_among_host_names) {
     for (const char* text : {"us-east-1: 1 1 3\nus-east-2: 1 1\ntokyo: 1 1 3", "laptop,1,1,3\ndb01,1,1,\ndb02,1,1,3"})
         EXPECT_EQ(read_logs(text).logs, kThreeLogsRead) << text;
     EXPECT_EQ(read_logs("Ada: 1 1\nBoris\nChen: 1").logs, (Logs{{{1, 1}}, {}, {{1}}}));
+    EXPECT_EQ(read_logs("Raft\netcd-0,1,1,3\netcd-1,1,1\netcd-2,1,1,3").logs, kThreeLogsRead);
     EXPECT_EQ(read_logs("leader: 1 2\nBoris: 1 3").logs, (Logs{{{1, 2}}, {{1, 3}}}));
     EXPECT_EQ(read_logs("Ada: [1][1]\nBoris: [1]").logs, (Logs{{{1, 1}}, {{1}}}));
     EXPECT_EQ(problem_in(kThreeLogs + "result: 1 1 3").doubtful_line.value().number, 4U);

@@ -146,7 +146,9 @@ RoleReading role_of_word(const TypedRow& row, const LogCandidates& logs, const T
     const bool follows_log = logs.front().row < &row;
     const bool is_between_logs = follows_log && &row < logs.back().row;
     if (!shape.allows_text()) return is_between_logs ? kLogOrRemark : RoleReading{LineRole::Remark};
-    if (!shape.allows_text_label(row) && !follows_log) return {LineRole::Remark};
+    const auto is_in_series = [&](const LogCandidate& log) { return log.label.series == shape.series(); };
+    const bool has_one_series = !shape.series().empty() && logs.size() > 1 && std::ranges::all_of(logs, is_in_series);
+    if (!follows_log && (has_one_series || !shape.allows_text_label(row))) return {LineRole::Remark};
     const bool is_second_of_two = follows_log && logs.size() == 1 && shape.allows_text_label(row);
     return is_between_logs || is_second_of_two || mentions_state(row) ? role_of_empty_log(row, logs) : kLogOrRemark;
 }
