@@ -73,7 +73,7 @@ TEST(LineRoles, are_in_doubt_for_a_row_that_may_be_a_log_but_has_another_shape) 
     }
     EXPECT_TRUE(problem_in("Before\n1 1\n1\nAfter\n1 1\n1 1").doubtful_line);
     EXPECT_TRUE(problem_in("A: 1 1\nB: 1\nN: 3").doubtful_line);
-    EXPECT_TRUE(problem_in("Round 2 / S1: 1").doubtful_line.value().has_several_rows);
+    EXPECT_TRUE(problem_in("Attempt 2 / S1: 1").doubtful_line.value().has_several_rows);
 }
 
 TEST(LineRoles, let_any_word_name_a_node_among_host_names) {
@@ -81,6 +81,11 @@ TEST(LineRoles, let_any_word_name_a_node_among_host_names) {
         EXPECT_EQ(read_logs(text).logs, kThreeLogsRead) << text;
     EXPECT_EQ(read_logs("Ada: 1 1\nBoris\nChen: 1").logs, (Logs{{{1, 1}}, {}, {{1}}}));
     EXPECT_EQ(read_logs("Raft\netcd-0,1,1,3\netcd-1,1,1\netcd-2,1,1,3").logs, kThreeLogsRead);
+    for (const char* text : {"Ada 1\nBoris 1 1", "Round 1\nAda 1\nBoris 1 1"})
+        EXPECT_EQ(read_logs(text).logs, (Logs{{{1}}, {{1, 1}}})) << text;
+    EXPECT_EQ(read_logs("S1: 1 1\nwitness: 1").logs.size(), 2U);
+    for (const char* text : {"Attempt 2\nAda 1 1\nBoris 1", "Attempt 1\nAda: 1 1\nBoris: 1", "Attempt 1\nS1 1\nS2 1"})
+        EXPECT_EQ(problem_in(text).doubtful_line.value().number, 1U) << text;
     EXPECT_EQ(read_logs("leader: 1 2\nBoris: 1 3").logs, (Logs{{{1, 2}}, {{1, 3}}}));
     EXPECT_EQ(read_logs("Ada: [1][1]\nBoris: [1]").logs, (Logs{{{1, 1}}, {{1}}}));
     EXPECT_EQ(problem_in(kThreeLogs + "result: 1 1 3").doubtful_line.value().number, 4U);

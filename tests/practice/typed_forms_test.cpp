@@ -82,7 +82,7 @@ TEST(TypedForms, are_refused_for_their_own_reason) {
                                      {"S1 | 4 | 1 2\nS2 | 4 | 1", OtherColumns},
                                      {"index 2001 2002\n1 1", LateStart},
                                      {"(a) 1 (b) 2\n(a) 1 (b) 3", RepeatedLabel},
-                                     {"Round 2\nS1: 1", TwoReadings},
+                                     {"Attempt 2\nS1: 1", TwoReadings},
                                      {"1 2 3 4 5 6\n1 1", TwoReadings}})
         EXPECT_EQ(std::get<LogsProblem>(read_typed_logs(text)).kind, kind) << text;
     const Logs like_indexes{{{1, 2, 3, 4, 5, 6}}, {{1, 1}}};

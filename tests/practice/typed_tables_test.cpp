@@ -187,6 +187,7 @@ class TableWriter {
                            "Question 2",
                            "Lab 3",
                            "Round 2",
+                           "Attempt 2",
                            "Case 1",
                            "Fall 2024",
                            "Leader election",

@@ -221,7 +221,8 @@ bool TableShape::is_total(const LogCandidate& log) const {
     return has_bare_numbers(*log.row) && !counts.empty() && counts[0] > 1 && counts == log.terms;
 }
 
-// "Round 2" may be a title, as long as it stands above every row that is plainly a log.
+// Returns whether the row is a word and a number above the logs, such as "Attempt 2". "Ada 1" above "Boris 1 1" is not
+// a title, because it is labelled and set out like that log, and begins with the same term.
 bool TableShape::is_title(const LogCandidate& log) const {
     const auto is_plainly_log = [](const LogCandidate& other) {
         const Tokens cells = other.row->cells;
@@ -229,8 +230,12 @@ bool TableShape::is_title(const LogCandidate& log) const {
         return other.is_readable && loose_words_in(cells) == 0 && !(is_word_and_number && other.row->separator.empty());
     };
     const auto first_log = std::ranges::find_if(candidates_, is_plainly_log);
-    return log.label.kind == LabelKind::Text && first_log != candidates_.end() && &log < &*first_log &&
-           log.row->cells.size() == 1;
+    if (log.label.kind != LabelKind::Text || first_log == candidates_.end() || &log >= &*first_log ||
+        log.row->cells.size() != 1) {
+        return false;
+    }
+    const bool has_shape_of_logs = allows_text_label(*log.row) && is_set_out_alike(*log.row, *first_log->row);
+    return !has_shape_of_logs || !begins_like_another(log, 1) || std::ranges::any_of(log.row->label, begins_caption);
 }
 
 bool TableShape::name_fits(const LogCandidate& log) const {
@@ -262,8 +267,9 @@ bool TableShape::role_fits(const LogCandidate& log) const {
         return other.label.kind == LabelKind::Name && other.label.series != "f#" &&
                other.label.has_number(row.cells[0].text);
     };
-    const bool may_name_node = row.label.size() == 1 && row.label[0].is(kRoleWords) && !row.separator.empty() &&
-                               row.cells.size() == 1 && std::ranges::any_of(candidates_, is_named);
+    const bool may_name_node = row.label.size() == 1 && row.label[0].is(kRoleWords) &&
+                               !row.label[0].is("witness learner") && !row.separator.empty() && row.cells.size() == 1 &&
+                               std::ranges::any_of(candidates_, is_named);
     return !may_name_node && (log.label.is_plain || has_usual_terms(log) || !is_repeated_);
 }
 

@@ -29,7 +29,8 @@ inline constexpr std::string_view kIndexWords =
 // Before a number, they begin a title.
 inline constexpr std::string_view kCaptionWords =
     "figure fig table question problem exercise example lab homework lecture slide page chapter section week quiz exam "
-    "answer solution case scenario situation part task note notes hint 图 表 题 问题 习题 练习 例 情形 场景 答案 注 "
+    "answer solution case scenario situation part task round step phase note notes hint 图 表 题 问题 习题 练习 例 "
+    "情形 场景 答案 注 "
     "备注";
 // They label a row that is about all logs, or about each index.
 inline constexpr std::string_view kSummaryWords =
