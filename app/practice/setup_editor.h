@@ -63,7 +63,8 @@ class SetupEditor {
     const practice::Caveats& caveats() const { return caveats_; }
     // True while a longer search is still to come.
     bool is_pending() const { return seconds_until_search_.has_value(); }
-    // Returns nullopt if no cluster can start in this state. Then there is neither a loss nor a repair.
+    // Returns nullopt if no cluster can start in this state. In that case run() has no run
+    // that loses an entry or repairs a log.
     const std::optional<practice::Terms>& safe_entries() const { return safe_entries_; }
     // Returns nullopt if the state is impossible, or while a search is pending.
     const std::optional<practice::CommitBounds>& commit_bounds() const { return commit_bounds_; }

@@ -54,7 +54,7 @@ std::vector<Token> with_whole_keys(Tokens tokens) {
         Token token = tokens[0];
         token.text = text_of(tokens.first(size));
         tokens = tokens.subspan(size);
-        const std::size_t digits = token.text.find_last_not_of("0123456789") + 1;
+        const std::size_t digits = without_trailing_digits(token.text).size();
         const Token stem{Word, token.gap, token.column, token.text.substr(0, digits), token.before};
         const StateKey key = token.is(Word) && digits < token.text.size() ? key_of(stem) : StateKey::None;
         // "任期3" is an entry, unless it continues a remark, as in "(领导者，任期3)".

@@ -34,7 +34,8 @@ bool spans_all(const TypedRow& row, LogsBelow logs) {
     });
 }
 
-// Logs tend to begin alike. A row from 1 on needs more to show it, because indexes begin so too.
+// Returns whether the row shares its first terms with a log. A row that begins with 1 must share more of them, because
+// the indexes begin with 1 too.
 bool begins_like_a_log(const LogCandidate& row, LogsBelow logs) {
     const std::size_t count = row.row->cells[0].value() > 1 ? 1 : std::max<std::size_t>(2, row.row->cells.size() / 2);
     return std::ranges::any_of(logs, [&](const LogCandidate& log) {
@@ -49,7 +50,7 @@ bool has_empty_corner(const TypedRow& header, const TypedRow& next) {
            header.cells[0].before != next.cells[0].before && next.cells[0].value() <= 1;
 }
 
-// Decides for a row that counts up and spans the logs.
+// Returns whether the row is the indexes. It counts up, and is at least as long as every log.
 IsHeader is_header(const LogCandidate& candidate, LogsBelow logs) {
     const TypedRow& row = *candidate.row;
     const TypedRow& next = *logs[0].row;

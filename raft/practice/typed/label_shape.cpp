@@ -12,8 +12,8 @@ namespace {
 
 using enum Token::Kind;
 
-std::string without_digits(std::string_view word) {
-    return file::normalize_name(word.substr(0, word.find_last_not_of("0123456789") + 1));
+std::string stem_of(std::string_view word) {
+    return file::normalize_name(without_trailing_digits(word));
 }
 
 // Returns the one of these words with which the token begins, if a number or one character follows: "节点甲", "nodeB".
@@ -24,8 +24,7 @@ std::string_view numbered_word(const Token& token, std::string_view words) {
         std::string_view rest = std::string_view(text).substr(word.size());
         if (rest.size() > 1 && (rest[0] == '_' || rest[0] == '-')) rest.remove_prefix(1);
         const bool is_one_character = raft::first_character(rest).bytes == rest.size() && rest != "s" && rest != "数";
-        if (is_one_character || without_digits(rest).size() <= (rest.size() > 1 && rest.back() <= '9' ? 1 : 0))
-            return word;
+        if (is_one_character || stem_of(rest).size() <= (rest.size() > 1 && rest.back() <= '9' ? 1 : 0)) return word;
     }
     return {};
 }
@@ -36,7 +35,7 @@ std::string series_of(const Token& token) {
     if (token.is("ii iii iv vi vii viii ix")) return "a"; // like "i" and "v"
     if (const std::string_view word = numbered_word(token, kNodeWords); !word.empty()) return std::string(word) + '#';
     if (!is_node_name(token)) return {};
-    return token.text.size() == 1 ? "a" : without_digits(token.text) + '#';
+    return token.text.size() == 1 ? "a" : stem_of(token.text) + '#';
 }
 
 } // namespace
@@ -74,7 +73,7 @@ LabelShape shape_of(const TypedRow& row) {
         shape.kind = Role;
     } else if (!shape.name.empty()) {
         shape.kind = Name;
-        shape.is_host_name = shape.is_plain && row.label.size() == 1 && without_digits(row.label[0].text).size() > 1 &&
+        shape.is_host_name = shape.is_plain && row.label.size() == 1 && stem_of(row.label[0].text).size() > 1 &&
                              shape.series.ends_with('#') && numbered_word(row.label[0], kNodeWords).empty();
     } else {
         // A word after the entries, as in "1 2 (slow)", says nothing about the shape of the row.

@@ -79,16 +79,16 @@ RoleReading role_of_entries(const LogCandidate& log, const TableShape& shape) {
     const bool has_run_of_terms =
         has_adjacent_numbers(row.cells) || (prefixed_term(peek(row.cells, 0)) && prefixed_term(peek(row.cells, 1)));
     const bool is_prose = shape.is_prose(log);
-    // A row that is labelled like the logs is one even with a slip in it, which is then reported.
+    // A row that is labelled like the logs is a log even if it has a typo. Reading its cells then reports the typo.
     const bool is_labelled_as_log =
         log.has_label_of_node() && (log.label.kind != LabelKind::Name || log.label.series == shape.series());
     if (is_labelled_as_log)
         return fits && !(is_prose && row.tokens.back().is("?")) ? RoleReading{LineRole::Log} : doubt;
     if (is_prose) {
-        const bool may_have_slip = fits && row.label.size() <= 1 && loose_words_in(row.cells) == 1;
+        const bool may_have_typo = fits && row.label.size() <= 1 && loose_words_in(row.cells) == 1;
         const bool has_stray_letter = row.label.empty() && row.cells.back().text.size() == 1 && row.cells.size() == 2;
-        if (may_have_slip && (has_run_of_terms || has_stray_letter)) return {LineRole::Log};
-        const bool may_be_log = may_have_slip && (!row.separator.empty() || row.cells.size() > 2);
+        if (may_have_typo && (has_run_of_terms || has_stray_letter)) return {LineRole::Log};
+        const bool may_be_log = may_have_typo && (!row.separator.empty() || row.cells.size() > 2);
         const bool is_in_series =
             log.label.kind == LabelKind::Name && log.label.series == shape.series() && log.terms.size() > 1;
         return has_run_of_terms || may_be_log || is_in_series ? doubt : RoleReading{LineRole::Remark};
@@ -205,7 +205,7 @@ void doubt_logs_above_header(TypedRows& rows) {
     }
 }
 
-// Logs without names that a remark or a header divides may be two situations.
+// If a remark or a header stands between unnamed logs, they may belong to two different situations.
 void doubt_rows_between_unnamed_logs(TypedRows& rows) {
     for (auto row = std::ranges::find_if(rows, is_certain_log); row != rows.end(); ++row) {
         if (row->marked || row->other_role || row->role == LineRole::Log || row->role == LineRole::State) continue;

@@ -94,7 +94,7 @@ std::optional<Fact> fact_in_row(Tokens row, std::size_t at, const CellStyle& sty
     std::optional<Fact> fact = fact_at(rest);
     if (!fact || (rest[0].is("@") && count_of(row, "@") > 1)) return std::nullopt; // "1@1 2@1" are entries
     if (fact->key == StateKey::PerFollower) {
-        // It has a value for each follower, unless the log follows it, as in "S2 nextIndex=4 1 1".
+        // nextIndex has a value for each follower, unless the log follows it, as in "S2 nextIndex=4 1 1".
         const bool precedes_log = rest[1].is("=") && rest[1].gap == Gap::None && count_of(row.first(at), Number) == 0 &&
                                   peek(rest, fact->size).gap != Gap::Comma;
         while (!precedes_log && (peek(rest, fact->size).is(Number) || peek(rest, fact->size).is(Blank)))
@@ -296,7 +296,7 @@ std::vector<TypedRow*> rows_numbered_with(const std::string& word, TypedRows& ro
     return numbered;
 }
 
-// Returns whether the row has no label of its own, as "1 1 2", "log: 1 1 2" and "currentTerm: 3" have not.
+// Returns whether the row names no node. Examples are "1 1 2", "log: 1 1 2" and "currentTerm: 3".
 bool continues_row_above(const TypedRow& row) {
     const bool has_heading = row.label.size() == 1 && (row.label[0].is(kLogWords) || row.label[0].is(kTermWords));
     return row.role == LineRole::State || row.role == LineRole::Indexes || row.label.empty() || has_heading;
@@ -407,7 +407,7 @@ void join_labels_above(TypedRows& rows) {
     };
     const auto has_name = [](Block block) { return shape_of(block[0]).is_plain; };
     if (std::ranges::any_of(rows, has_log_beside_name) && !std::ranges::all_of(blocks, has_name)) return;
-    // Where "term" heads the entries, "term 1" is a log and not a current term.
+    // If the logs are written as "term 1 1 2", a row "term 1" is a log of one entry, and not a current term.
     const auto is_headed_by_term = [](const TypedRow& row) { return peek(row.label, 0).is(kTermWords); };
     if (std::ranges::any_of(rows, is_headed_by_term) && !std::ranges::all_of(blocks, has_log)) return;
     // State below the last log may be about the whole cluster, unless the first log has state below it too.

@@ -50,12 +50,14 @@ bool has_only_terms(const TypedRow& row) {
     return count_of(row.cells, Word) + count_of(row.cells, Symbol) == 0;
 }
 
-// Totals and rows of state are written so, and the entries of a log may be.
+// Returns whether the cells are plain numbers, perhaps in one pair of brackets. A total or a row of state looks like
+// this.
 bool has_bare_numbers(const TypedRow& row) {
     return has_only_terms(row) && count_of(row.cells, Open) <= 1;
 }
 
-// Returns whether the entries of both rows are set off from their labels alike, and begin in one notation.
+// Returns whether both rows use the same notation, and have the same gap after their labels or align their first
+// entries.
 bool is_set_out_alike(const TypedRow& a, const TypedRow& b) {
     const Token& first = peek(a.cells, 0);
     const Token& second = peek(b.cells, 0);
@@ -107,7 +109,8 @@ TableShape::TableShape(TypedRows& rows) : candidates_(candidates_in(rows)) {
     find_labels(rows);
 }
 
-// Loose words are commands if most rows have them. If some rows are labelled like nodes, only those count.
+// Decides whether a word between numbers, as in "1 add 2 mov", is a command. It is if most rows have such words. If
+// some rows are labelled like nodes, only those rows count.
 void TableShape::find_notation() {
     const auto is_node = [](const LogCandidate& log) {
         return log.has_label_of_node() && !is_assignment_of_number(*log.row);
@@ -165,7 +168,7 @@ void TableShape::find_labels(const TypedRows& rows) {
     const int roles = kinds[LabelKind::Role];
     const int names = kinds[LabelKind::Name] + empty_logs;
     const int texts = kinds[LabelKind::Text];
-    // Where some nodes have host names, any other word may be one too.
+    // If some nodes have host names such as "db01", a plain word such as "tokyo" may name a node too.
     const int usual_names = names - host_names;
     const int free_names = texts + host_names;
     allows_text_ = usual_names <= 1 && free_names > std::max(usual_names, unlabelled) && free_names >= roles;
@@ -288,7 +291,7 @@ bool TableShape::text_fits(const LogCandidate& log) const {
         return begins_like_log && (!is_repeated_ || !has_bare_numbers(row)) && key_of(row.label[0]) == StateKey::None;
     if (candidates_.size() == 1 || !has_numbers(row.cells)) return true;
     if (begins_caption(row.label[0]) || key_of(row.label[0]) != StateKey::None) return false;
-    // Any words can be such a label, so the rest of the row must show that it is a log.
+    // A freely chosen name proves nothing, so the rest of the row must look like the other logs.
     const auto is_alike = [&](const LogCandidate& other) {
         return &other != &log && other.is_readable && is_set_out_alike(row, *other.row);
     };
@@ -310,7 +313,7 @@ bool TableShape::unlabelled_row_fits(const LogCandidate& log) const {
     if (begins_with_state(log) && words_in(row.cells) == 0 && candidates_.size() > 1 &&
         std::ranges::count_if(candidates_, begins_with_state) == 1)
         return false;
-    // A total without a label cannot be told from a log, unless its numbers decrease, as terms do not.
+    // A total without a label looks like a log. Only decreasing numbers give it away, because terms never decrease.
     if (!std::ranges::is_sorted(log.terms) && is_total(log)) return false;
     // The first log of Figure 7 has no label of its own.
     const bool leads = &log == &candidates_.front() && has_usual_terms(log) && begins_like_another(log, 2);

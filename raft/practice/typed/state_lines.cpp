@@ -14,7 +14,7 @@ namespace {
 
 using enum Token::Kind;
 
-// They add nothing to a statement about the present.
+// A statement means the same without these words.
 constexpr std::string_view kFillerWords =
     "and is are has have the a an its of in for at with now currently new current both all suppose assume that "
     "和 与 及 是 为 的 都 已 了 当前 现在 假设 假定";
@@ -75,7 +75,7 @@ Mention mention_at(Tokens tokens, const NamedLogs& logs, bool allows_number) {
         std::string name = file::normalize_name(text_of(tokens.first(size)));
         if (name.ends_with("'s")) name.resize(name.size() - 2);
         for (const auto& [log, label] : logs) {
-            // The article is not the node A.
+            // The article "a" does not name the node A.
             if (name == "a" && tokens[0].text == "a" && text_of(log->label) != "a") continue;
             if (label.name == name || (allows_number && label.has_number(name))) return {log, size};
         }
@@ -222,7 +222,7 @@ void apply_clauses(TypedRow& line, const NamedLogs& logs, bool with_subjects) {
             if (TypedRow* leader = only_leader(logs); !with_subjects && leader != nullptr) subjects = {leader};
             if (subjects.empty() && is_term_fact(fact) && line.marked)
                 std::ranges::transform(logs, std::back_inserter(subjects), &NamedLog::row);
-            if (!with_subjects && fact.value.is(kLeaderWords)) continue; // the word is the subject
+            if (!with_subjects && fact.value.is(kLeaderWords)) continue; // here "leader" says who is meant
             bool is_added = !subjects.empty();
             for (TypedRow* log : subjects)
                 is_added = log->facts.add(fact) && is_added;

@@ -422,8 +422,12 @@ bool is_node_name(const Token& word) {
     return word.is(Word) && (word.text.size() == 1 || is_one_of(word.text.back(), kDigits));
 }
 
+std::string_view without_trailing_digits(std::string_view word) {
+    return word.substr(0, word.find_last_not_of(kDigits) + 1);
+}
+
 std::optional<Token> prefixed_term(const Token& word) {
-    const std::size_t digits = word.text.find_last_not_of("0123456789") + 1;
+    const std::size_t digits = without_trailing_digits(word.text).size();
     const Token prefix{.text = word.text.substr(0, digits)};
     if (digits == word.text.size() || !(prefix.is("t") || prefix.is(kTermWords))) return std::nullopt;
     return Token{Number, word.gap, word.column, word.text.substr(digits)};

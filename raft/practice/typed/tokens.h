@@ -68,6 +68,9 @@ std::string exact_text_of(Tokens tokens);
 // Returns whether the word looks like the name of a node: "a", "S1", "node3".
 bool is_node_name(const Token& word);
 
+// Returns "node" for "node12".
+std::string_view without_trailing_digits(std::string_view word);
+
 // Returns the number in a word such as "T3" or "term3".
 std::optional<Token> prefixed_term(const Token& word);
 
