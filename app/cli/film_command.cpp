@@ -154,7 +154,8 @@ std::variant<std::deque<FilmPart>, file::Problem> parts_of(const FilmOptions& op
     for (const std::uint64_t step : {options.steps->first, options.steps->second}) {
         if (auto problem = validate_step_number(*lesson, "--beats", step)) return *problem;
     }
-    for (std::size_t step = options.steps->first - 1; step < options.steps->second; ++step)
+    const std::size_t last = lesson->last_with_number(options.steps->second);
+    for (std::size_t step = lesson->first_with_number(options.steps->first); step <= last; ++step)
         parts.push_back(part_of_step(lesson, step, options));
     return parts;
 }

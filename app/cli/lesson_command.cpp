@@ -34,7 +34,7 @@ struct LessonPrintOptions {
 
 std::string verdict_line(const std::string& name, const lesson::CompiledLesson& compiled) {
     return fmt::format("{}: valid, chapters: {}, steps: {}, languages: {}\n", name, compiled.lesson.chapters.size(),
-                       compiled.steps.size(), raft::join(compiled.lesson.languages, ", "));
+                       compiled.last_number(), raft::join(compiled.lesson.languages, ", "));
 }
 
 // The program's texts in this language, or in English if there is no translation.

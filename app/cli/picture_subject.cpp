@@ -80,10 +80,10 @@ StepRange as_step_range(const Argument& argument) {
 
 std::optional<file::Problem> validate_step_number(const lesson::CompiledLesson& lesson, std::string_view option,
                                                   std::uint64_t step) {
-    if (step >= 1 && step <= lesson.steps.size()) return std::nullopt;
+    if (step >= 1 && step <= lesson.last_number()) return std::nullopt;
     return file::Problem{std::string(option), "is " + std::to_string(step) +
                                                   ", expected a step of the lesson, from 1 to " +
-                                                  std::to_string(lesson.steps.size())};
+                                                  std::to_string(lesson.last_number())};
 }
 
 } // namespace app

@@ -36,7 +36,7 @@ int write_shot(const ShotOptions& options, const PngPainter& paint_png) {
                                                       : validate_step_number(*loaded_lesson, "--beat", *options.step);
         if (problem) return report_bad_input(options.file, *problem);
         lesson = std::move(*loaded_lesson);
-        loaded = step_subject(lesson, *options.step - 1, options.style.language);
+        loaded = step_subject(lesson, lesson.last_with_number(*options.step), options.style.language);
     }
     if (const auto* problem = std::get_if<file::Problem>(&loaded)) return report_bad_input(options.file, *problem);
     if (options.out != "-" && options.file != "-" && os::same_file(options.out, options.file)) {

@@ -61,9 +61,9 @@ std::variant<Slides, file::Problem> slides_of_lesson(const lesson::CompiledLesso
                                                      const StepsOptions& options) {
     if (options.from || options.to)
         throw OptionError{options.from ? "--from" : "--to", "is given with a lesson, expected a scenario, or --beats"};
-    const StepRange steps = options.steps.value_or(StepRange{1, lesson.steps.size()});
+    const StepRange steps = options.steps.value_or(StepRange{1, lesson.last_number()});
     if (auto problem = validate_step_number(lesson, "--beats", steps.second)) return *problem;
-    return Slides(lesson, static_cast<std::size_t>(steps.first - 1), static_cast<std::size_t>(steps.second));
+    return Slides(lesson, lesson.first_with_number(steps.first), lesson.last_with_number(steps.second) + 1);
 }
 
 std::variant<Slides, file::Problem> slides_of(const OpenedFile& opened, const StepsOptions& options,

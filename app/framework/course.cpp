@@ -294,10 +294,48 @@ const CourseItem* Course::position_on_path() const {
 const CourseItem* Course::item_to_continue() const {
     const CourseItem* item = find(workspace_->lessons.progress().last_item);
     if (item != nullptr && is_half_done(*item)) return item;
+    if (const CourseItem* lesson = lesson_to_revise()) return lesson;
     if (const CourseItem* position = position_on_path()) return position;
     while (item != nullptr && is_done(*item))
         item = after(item);
     return item;
+}
+
+const CourseItem* Course::lesson_to_revise() const {
+    const LessonProgress& progress = workspace_->lessons.progress();
+    if (progress.ideas_to_revise.empty()) return nullptr;
+    const CourseItem* first = nullptr;
+    for (const CourseItem* item : core_path().items()) {
+        if (idea_to_revise(*item).empty()) continue;
+        if (item->key() == progress.last_item) return item;
+        if (first == nullptr) first = item;
+    }
+    return first;
+}
+
+std::string_view Course::idea_to_revise(const CourseItem& item) const {
+    for (const std::string& idea : item.teaches) {
+        if (workspace_->lessons.progress().ideas_to_revise.contains(idea)) return idea;
+    }
+    return {};
+}
+
+Action Course::action_to_continue(const CourseItem& item) const {
+    const std::string_view idea = idea_to_revise(item);
+    const bool resumes = workspace_->lessons.progress().last_item == item.key() && kind_of(item).is_begun(item);
+    return idea.empty() || resumes ? action_to_open(item) : action_to_review(item, idea);
+}
+
+void Course::record_revision(const CourseItem& item, const lesson::CompiledLesson& compiled, std::size_t step) const {
+    const lesson::Chapter& chapter = compiled.chapter_of(step);
+    if (compiled.steps[step].index_in_chapter + 1 < chapter.steps.size()) return;
+    std::set<std::string> ideas = workspace_->lessons.progress().ideas_to_revise;
+    for (const std::string& idea : item.teaches) {
+        const auto own = item.chapters.find(idea);
+        const std::string& last = own != item.chapters.end() ? own->second : compiled.lesson.chapters.back().id;
+        if (last == chapter.id) ideas.erase(idea);
+    }
+    workspace_->lessons.save_ideas_to_revise(std::move(ideas));
 }
 
 Action Course::action_to_open(const CourseItem& item, std::optional<std::size_t> chapter) const {

@@ -62,9 +62,22 @@ class Course {
     // Returns the item at which the user should continue the core path, or nullptr if all are done. An item that
     // is half done comes before a new one, unless it lies beyond the item that was opened last.
     const CourseItem* position_on_path() const;
-    // Returns the item that was opened last if the user has left it half done, and otherwise the position on the path.
-    // After the end of the path, it leads on from that last item. Returns nullptr if nothing is left there.
+    // Returns the item that was opened last if the user has left it half done, and otherwise a lesson to revise or the
+    // position on the path. After the end of the path, it leads on from that last item. Returns nullptr if nothing is
+    // left there.
     const CourseItem* item_to_continue() const;
+
+    // --- Revision after the exam; see LessonProgress::ideas_to_revise ---
+
+    // Returns the lesson that the user is revising, or else the first one on the path that teaches an idea to revise.
+    // Returns nullptr if there is none.
+    const CourseItem* lesson_to_revise() const;
+    // Returns the first such idea of the item, or an empty text.
+    std::string_view idea_to_revise(const CourseItem& item) const;
+    // Opens the item where the user has left it, or at the chapter that the user has yet to revise.
+    Action action_to_continue(const CourseItem& item) const;
+    // An idea is revised at the last step of its chapter or, if it has none, at that of its lesson.
+    void record_revision(const CourseItem& item, const lesson::CompiledLesson& compiled, std::size_t step) const;
 
     const ItemKind& kind_of(const CourseItem& item) const { return *kinds_.at(item.kind); }
     bool is_done(const CourseItem& item) const { return kind_of(item).is_done(item); }

@@ -46,9 +46,11 @@ std::filesystem::path file_of_lesson(const std::filesystem::path& assets, std::s
 LibraryLesson summarize_lesson(const std::filesystem::path& path, const lesson::Lesson& lesson) {
     LibraryLesson summary{path.string(), lesson.title, lesson.about, lesson.topic, lesson.order, {}, {}};
     for (const lesson::Chapter& chapter : lesson.chapters) {
-        summary.chapters.push_back({chapter.id, chapter.steps.size()});
-        for (const lesson::Step& step : chapter.steps)
-            summary.steps.push_back({step.id, step.task ? lesson::Texts() : step.text});
+        for (std::size_t i = 0; i < chapter.steps.size(); ++i) {
+            const lesson::Step& step = chapter.steps[i];
+            summary.steps.push_back({step.id, step.task ? lesson::Texts() : step.text, summary.chapters.size(), i});
+        }
+        summary.chapters.push_back({chapter.id, chapter.numbers_in_first(chapter.steps.size())});
     }
     return summary;
 }
@@ -99,6 +101,13 @@ std::variant<LoadedLesson, file::Problem> load_lesson(const std::string& path_or
     return read_lesson(std::get<std::string>(text), path);
 }
 
+std::string LibraryLesson::position_text(std::size_t step, const render::Catalog& catalog) const {
+    const std::string number = std::to_string(steps[step].index_in_chapter + 1);
+    if (chapters.size() == 1) return catalog.fill("lesson.position", {{"step", number}});
+    return catalog.fill("lesson.position_in_chapter",
+                        {{"chapter", std::to_string(steps[step].chapter + 1)}, {"step", number}});
+}
+
 const LessonPosition* LessonProgress::find(std::string_view lesson) const {
     const auto position = positions_.find(lesson);
     return position == positions_.end() ? nullptr : &position->second;
@@ -116,7 +125,9 @@ bool LessonProgress::record_step(std::string_view lesson, const lesson::Compiled
     const LessonPosition before = position;
     position.step = compiled.step(step).id;
     std::size_t& seen = position.seen[compiled.chapter_of(step).id];
-    seen = std::max(seen, compiled.steps[step].index_in_chapter + 1);
+    const std::size_t numbers = compiled.chapter_of(step).numbers_in_first(compiled.steps[step].index_in_chapter + 1);
+    const bool is_last_with_number = step == compiled.last_with_number(compiled.number_of(step));
+    seen = std::max(seen, is_last_with_number ? numbers : numbers - 1);
     return position != before;
 }
 
@@ -125,6 +136,8 @@ LessonProgress LessonProgress::read(const nlohmann::json& root) {
     if (const nlohmann::json& last = member_of(root, "last"); last.is_string()) progress.last_item = last;
     for (const std::string& key : strings_in(member_of(root, "done")))
         progress.done_items.insert(key);
+    for (const std::string& idea : strings_in(member_of(root, "revise")))
+        progress.ideas_to_revise.insert(idea);
     const nlohmann::json& lessons = member_of(root, "lessons");
     if (!lessons.is_object()) return progress;
     for (const auto& [lesson, position] : lessons.items())
@@ -136,7 +149,7 @@ nlohmann::json LessonProgress::write() const {
     nlohmann::json lessons = nlohmann::json::object();
     for (const auto& [lesson, position] : positions_)
         lessons[lesson] = {{"beat", position.step}, {"seen", position.seen}};
-    return {{"lessons", lessons}, {"last", last_item}, {"done", done_items}};
+    return {{"lessons", lessons}, {"last", last_item}, {"done", done_items}, {"revise", ideas_to_revise}};
 }
 
 LessonLibrary::LessonLibrary(const std::filesystem::path& assets, std::filesystem::path progress_file)
@@ -181,7 +194,7 @@ std::string LessonLibrary::name_of(const std::string& path) const {
 }
 
 bool LessonLibrary::is_finished(std::string_view name) const {
-    const auto is_seen = [&](const auto& chapter) { return progress_.seen(name, chapter.id) >= chapter.steps; };
+    const auto is_seen = [&](const auto& chapter) { return progress_.seen(name, chapter.id) >= chapter.numbers; };
     return progress_.find(name) != nullptr && find(name) != nullptr &&
            std::ranges::all_of(find(name)->chapters, is_seen);
 }
@@ -211,6 +224,12 @@ void LessonLibrary::save_item(const std::string& key, bool is_done) {
     sync();
 }
 
+void LessonLibrary::save_ideas_to_revise(std::set<std::string> ideas) {
+    if (ideas == progress_.ideas_to_revise) return;
+    progress_.ideas_to_revise = std::move(ideas);
+    sync();
+}
+
 nlohmann::json LessonLibrary::to_json() const {
     return progress_.write();
 }
@@ -218,6 +237,7 @@ nlohmann::json LessonLibrary::to_json() const {
 nlohmann::json LessonLibrary::merge(const JsonVersions& root) const {
     nlohmann::json merged = merge_members(root);
     merged["done"] = merge_string_lists(root.member("done"));
+    merged["revise"] = merge_string_lists(root.member("revise"));
     for (const auto& [name, position] : merged["lessons"].items()) {
         if (position.is_object()) position["seen"] = merge_maxima(root.member("lessons").member(name).member("seen"));
     }

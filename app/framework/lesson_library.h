@@ -17,6 +17,7 @@
 #include "raft/file/text/problem.h"
 #include "raft/lesson/compile.h"
 #include "raft/lesson/lesson.h"
+#include "render/scene/catalog.h"
 
 namespace app {
 
@@ -47,7 +48,8 @@ std::variant<LoadedLesson, file::Problem> load_lesson(const std::string& path_or
 
 struct LessonPosition {
     std::string step; // id of the step where the lesson resumes
-    // The number of steps seen in each chapter, counted from the first and keyed by chapter id.
+    // The number of steps seen in each chapter, counted from the first and keyed by chapter id. Steps that share a
+    // number (lesson::Step::has_same_number) count as one, once the last of them is seen.
     std::map<std::string, std::size_t, std::less<>> seen;
 
     friend bool operator==(const LessonPosition&, const LessonPosition&) = default;
@@ -75,6 +77,8 @@ class LessonProgress {
     // These hold the CourseItem::key() of the item that was opened last, and of the items that the user has finished.
     std::string last_item;
     std::set<std::string> done_items;
+    // The ideas that the user has missed in the latest exam, and has not revised since; see CourseItem::teaches.
+    std::set<std::string> ideas_to_revise;
 
   private:
     std::map<std::string, LessonPosition, std::less<>> positions_;
@@ -85,11 +89,13 @@ class LessonProgress {
 struct LibraryLesson {
     struct Chapter {
         std::string id;
-        std::size_t steps = 0;
+        std::size_t numbers = 0; // how many its steps have
     };
     struct Step {
         std::string id;
         lesson::Texts text; // empty for a task, so that Find shows no part of one
+        std::size_t chapter = 0;
+        std::size_t index_in_chapter = 0;
     };
     std::string path;
     lesson::Texts title;
@@ -98,6 +104,9 @@ struct LibraryLesson {
     std::int64_t order = 0;
     std::vector<Chapter> chapters;
     std::vector<Step> steps;
+
+    // Returns "chapter 2, step 3", as the lesson's card counts.
+    std::string position_text(std::size_t step, const render::Catalog& catalog) const;
 };
 
 // The lesson with which the course begins.
@@ -136,6 +145,7 @@ class LessonLibrary final : public SharedFile {
     void save_progress(std::string_view name, const lesson::CompiledLesson& lesson, std::size_t step);
     // Records that the user is at this item of the course.
     void save_item(const std::string& key, bool is_done);
+    void save_ideas_to_revise(std::set<std::string> ideas);
 
   private:
     nlohmann::json to_json() const override;

@@ -240,6 +240,16 @@ std::variant<ShareLink, file::Problem> read_link(std::string_view text, Features
     return link;
 }
 
+ShareLink link_to_lesson_step(const lesson::CompiledLesson& lesson, std::size_t step) {
+    ShareLink link;
+    if (lesson.step(step).has_same_number) {
+        link.step_id = lesson.step(step).id;
+    } else {
+        link.step = lesson.number_of(step);
+    }
+    return link;
+}
+
 std::string link_parameters(const ShareLink& link) {
     std::vector<std::string> parameters;
     if (!link.page.empty()) parameters.push_back(link.page);
@@ -251,7 +261,7 @@ std::string link_parameters(const ShareLink& link) {
     add("scenario", link.scenario);
     add("breaks", link.counterexample);
     if (link.task) add(link.task->key.name, link.task->id);
-    if (link.step) add("beat", std::to_string(*link.step));
+    add("beat", link.step ? std::to_string(*link.step) : link.step_id);
     if (link.at) add("at", file::write_milliseconds(*link.at));
     if (link.actions != sim::kAllActions) add("actions", std::to_string(link.actions));
     add("lang", link.language);

@@ -27,6 +27,7 @@
 #include "app/framework/text/languages.h"
 #include "app/framework/user_settings.h"
 #include "raft/file/text/problem.h"
+#include "raft/lesson/compile.h"
 #include "raft/sim/position.h"
 #include "raft/sim/time.h"
 #include "raft/why/answers/claim.h"
@@ -54,8 +55,8 @@ struct ShareLink {
     std::string page; // a whole parameter that the program resolves, such as "topic=safety"
 
     // How it is shown.
-    std::optional<std::uint64_t> step;        // of the lesson, counted from 1
-    std::string step_id;                      // the step by its id; only in hand-written links
+    std::optional<std::uint64_t> step;        // its number; see lesson::CompiledLesson::number_of()
+    std::string step_id;                      // the step by its id, if `step` is not set
     std::optional<sim::Time> at;              // where the run is paused
     std::uint32_t actions = sim::kAllActions; // `at` and this form a sim::Position
     std::string language;                     // language code; empty: not given
@@ -73,6 +74,9 @@ bool is_link(std::string_view text, Features features);
 // Reads a link from an untrusted source: every value is checked, and the size of the unpacked run is limited. Fails
 // only if the run, or the name of a lesson or scenario, is broken.
 std::variant<ShareLink, file::Problem> read_link(std::string_view text, Features features);
+
+// Returns a link that has only the step with this index: its number, or its id if the number leads to an earlier step.
+ShareLink link_to_lesson_step(const lesson::CompiledLesson& lesson, std::size_t step);
 
 // The parameters of a link without the run, which the caller packs and adds.
 std::string link_parameters(const ShareLink& link);

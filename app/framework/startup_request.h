@@ -12,7 +12,7 @@ namespace app {
 // A default-constructed request just opens the window.
 struct StartupRequest {
     std::optional<std::string> file;     // a scenario or lesson to open; "-" is standard input
-    std::optional<std::uint64_t> step;   // the lesson step to start at, counted from 1 across all chapters
+    std::optional<std::uint64_t> step;   // the number of the lesson step to start at
     std::optional<sim::Time> at;         // the moment of the scenario to begin at, paused
     std::optional<std::string> language; // overrides the user's setting for this launch
     std::optional<bool> dark;            // likewise

@@ -21,9 +21,10 @@ struct PlayWithCluster : ScreenAction {};
 
 std::string continue_item_text(const Style& style, const Workspace& workspace, const CourseItem& item) {
     const std::size_t step = item.kind == kLessonKind ? workspace.lessons.resume_step(item.id) : 0;
-    return style.catalog.fill(
-        step > 0 ? "course.continue_at" : "course.continue",
-        {{"title", workspace.course.title(item, workspace.language())}, {"step", std::to_string(step + 1)}});
+    const std::string title = workspace.course.title(item, workspace.language());
+    if (step == 0) return style.catalog.fill("course.continue", {{"title", title}});
+    const std::string position = workspace.lessons.find(item.id)->position_text(step, style.catalog);
+    return style.catalog.fill("course.continue_at", {{"title", title}, {"position", position}});
 }
 
 // If nothing is left to continue, the main button offers the last item of the core path again.
@@ -36,6 +37,8 @@ const CourseItem* item_of_main_button(const Course& course) {
 std::string main_button_text(const Style& style, const Workspace& workspace) {
     const CourseItem* item = item_of_main_button(workspace.course);
     const bool is_new_user = workspace.lessons.progress().find(kFirstLesson) == nullptr;
+    if (const std::string_view idea = item != nullptr ? workspace.course.idea_to_revise(*item) : ""; !idea.empty())
+        return style.catalog.fill("course.revise", {{"idea", style.text("idea." + std::string(idea))}});
     if (item == nullptr || (item->id == kFirstLesson && is_new_user)) return std::string(style.text("course.start"));
     if (!workspace.course.is_done(*item)) return continue_item_text(style, workspace, *item);
     return style.catalog.fill("course.again", {{"title", workspace.course.title(*item, workspace.language())}});
@@ -117,7 +120,8 @@ bool LearnScreen::apply(const Action& action, Actions& consequences) {
         cluster_.apply(*inputs);
     } else if (action.is<PageNext>()) {
         const Course& course = workspace().course;
-        if (const CourseItem* item = item_of_main_button(course)) consequences.push_back(course.action_to_open(*item));
+        if (const CourseItem* item = item_of_main_button(course))
+            consequences.push_back(course.action_to_continue(*item));
     } else if (action.is<PlayWithCluster>()) {
         consequences.emplace_back(PlayOn{cluster_.run().config(), current_inputs(cluster_.scenario()), cluster_.now()});
     } else {

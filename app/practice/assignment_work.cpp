@@ -188,4 +188,28 @@ void AssignmentWork::record(std::size_t task, const QuizPlayer& player) {
     if (player.is_finished()) edit().finished[id] = 0; // questions have no moves to count
 }
 
+// The result is that of the stored answers or, if there are none, the sum over the drill's cases.
+Score AssignmentWork::earlier_score(std::size_t task) const {
+    const practice::Answer answer = stored_answer(task);
+    Score score;
+    if (answer.empty()) {
+        for (const std::string& id : assignment_.exercises[task].task.cases) {
+            if (!stored().scores.contains(id)) continue;
+            score.right += stored().scores.at(id).right;
+            score.asked += stored().scores.at(id).asked;
+        }
+        return score;
+    }
+    const QuizPlayer player = resume_questions(task);
+    return {player.right_count(), player.answer().size()};
+}
+
+void AssignmentWork::add_missing_scores() {
+    for (std::size_t task = 0; task < assignment_.exercises.size(); ++task) {
+        const std::string& id = assignment_.exercises[task].id;
+        if (is_challenge(task) || stored().scores.contains(id)) continue;
+        if (const Score score = earlier_score(task); score.asked > 0) edit().scores[id] = score;
+    }
+}
+
 } // namespace app

@@ -1,7 +1,9 @@
 #include "app/practice/drill.h"
 
 #include <algorithm>
+#include <array>
 #include <set>
+#include <utility>
 
 #include "app/practice/misconceptions.h"
 #include "raft/practice/assignment.h"
@@ -29,6 +31,23 @@ class DrillRandom {
   private:
     std::uint64_t state_;
 };
+
+// The first row whose text begins the id of a case has the idea of that case.
+constexpr auto kIdeasOfCases = std::to_array<std::pair<std::string_view, std::string_view>>({
+    {"vote-term", "terms"},          {"vote-once", "terms"},
+    {"append-term", "terms"},        {"retry-or-step-down", "terms"},
+    {"vote-", "up-to-date"},         {"by-", "up-to-date"},
+    {"rival-logs", "up-to-date"},    {"append-", "log-matching"},
+    {"retry-", "next-index"},        {"commit-majority", "next-index"},
+    {"remove-", "repair"},           {"short-log", "repair"},
+    {"long-log", "repair"},          {"several-terms", "repair"},
+    {"term-order", "possible-logs"}, {"log-matching", "possible-logs"},
+    {"one-leader", "possible-logs"}, {"election", "possible-logs"},
+    {"follow-", "commit-index"},     {"commit-old-term", "old-terms"},
+    {"figure-8", "old-terms"},       {"on-majority", "old-terms"},
+    {"with-conflicts", "old-terms"}, {"read-", "reads"},
+    {"single-change", "membership"}, {"joint-change", "membership"},
+});
 
 bool is_yes_or_no(const Quiz& quiz) {
     return quiz.choices.front() == "yes";
@@ -88,6 +107,28 @@ std::vector<Quiz> next_drill_round(std::span<const Quiz> round, std::span<const 
         next.push_back(question_with_other_answer(next.front(), random));
     random.shuffle(next);
     return next;
+}
+
+std::string_view idea_of_case(std::string_view case_id) {
+    for (const auto& [beginning, idea] : kIdeasOfCases) {
+        if (case_id.starts_with(beginning)) return idea;
+    }
+    return {};
+}
+
+bool repeats_error(std::span<const Quiz> questions, std::span<const std::string> answers) {
+    if (answers.empty()) return false;
+    const std::size_t last = answers.size() - 1;
+    if (answers[last] == questions[last].correct) return false;
+    const std::string_view misconception = misconception_behind(questions[last], answers[last]);
+    for (std::size_t i = 0; i < last; ++i) {
+        if (answers[i] == questions[i].correct) continue;
+        const bool is_same = misconception.empty()
+                                 ? idea_of_case(questions[i].case_id) == idea_of_case(questions[last].case_id)
+                                 : misconception_behind(questions[i], answers[i]) == misconception;
+        if (is_same) return true;
+    }
+    return false;
 }
 
 } // namespace app

@@ -17,4 +17,11 @@ std::vector<practice::Quiz> first_drill_round(std::span<const std::string> cases
 std::vector<practice::Quiz> next_drill_round(std::span<const practice::Quiz> round,
                                              std::span<const std::string> answers, std::uint64_t seed);
 
+// Returns the idea that a case of the generated questions drills (CourseItem::teaches), or an empty text.
+std::string_view idea_of_case(std::string_view case_id);
+
+// Returns whether the last of the answers is wrong, and an earlier one has the same misconception. A wrong answer that
+// no known misconception explains repeats any earlier error on the same idea.
+bool repeats_error(std::span<const practice::Quiz> questions, std::span<const std::string> answers);
+
 } // namespace app

@@ -47,9 +47,25 @@ constexpr auto kSecondEdition = std::to_array<GeneratedQuestion>({
     {"membership-2", "joint-change", "needs_all"},
 });
 
-// The first edition asks written situations about these ideas only.
-constexpr auto kFirstEditionIdeas =
-    std::to_array<std::string_view>({"leader-completeness", "persistence", "sessions", "snapshots", "timing"});
+// The third edition asks these in place of the second's questions on the key ideas. A student with the misconception
+// gets all of an idea's questions wrong. The last row keeps "nothing is committed" from being always the answer.
+constexpr auto kThirdEdition = std::to_array<GeneratedQuestion>({
+    {"up-to-date-1", "vote-last-term", "longer_log_wins"},
+    {"up-to-date-2", "rival-logs", "longer_log_wins"},
+    {"up-to-date-3", "vote-last-term", "shorter_log_loses"},
+    {"old-terms-1", "commit-old-term", "majority_is_commit"},
+    {"old-terms-2", "figure-8", "majority_is_commit"}, // the third question is a written one
+    {"electable-1", "by-length", "only_best_wins"},
+    {"indirect-commit-1", "commit-old-term", "old_entries_block"},
+});
+
+// Returns the edition from which a try asks a written situation about the idea.
+std::uint32_t first_edition_with_situation(std::string_view idea) {
+    constexpr auto kInFirst =
+        std::to_array<std::string_view>({"leader-completeness", "persistence", "sessions", "snapshots", "timing"});
+    if (std::ranges::count(kInFirst, idea) > 0) return 1;
+    return idea == "old-terms" || idea == "reads" ? 3 : 2;
+}
 
 // Returns "persistence" for "persistence-2".
 std::string idea_in(const std::string& id) {
@@ -80,9 +96,19 @@ std::vector<ExamQuestion> generate_first_edition(const practice::Assignment& gen
     return questions;
 }
 
-std::vector<ExamQuestion> generate_second_edition(std::uint32_t try_number) {
+std::vector<GeneratedQuestion> rows_of_edition(std::uint32_t edition) {
+    std::vector<GeneratedQuestion> rows(kSecondEdition.begin(), kSecondEdition.end());
+    if (edition == 2) return rows;
+    std::erase_if(rows, [](const GeneratedQuestion& row) {
+        return std::ranges::count(kKeyIdeas, idea_in(std::string(row.id))) > 0;
+    });
+    rows.insert(rows.end(), kThirdEdition.begin(), kThirdEdition.end());
+    return rows;
+}
+
+std::vector<ExamQuestion> generate_later_edition(std::uint32_t edition, std::uint32_t try_number) {
     std::vector<ExamQuestion> questions;
-    for (const GeneratedQuestion& row : kSecondEdition) {
+    for (const GeneratedQuestion& row : rows_of_edition(edition)) {
         Misconceptions exposed = misconceptions_of(row.case_id);
         std::erase_if(exposed, [&](const Misconception& other) { return other.id != row.misconception; });
         const std::string id(row.id);
@@ -169,15 +195,14 @@ std::string ExamQuestion::correct_answer() const {
 
 std::vector<ExamQuestion> exam_questions(const ExamSource& source, const ExamTry& exam) {
     const std::uint32_t try_number = exam.number;
-    const bool is_first_edition = exam.edition == 1;
-    std::vector<ExamQuestion> questions =
-        is_first_edition ? generate_first_edition(source.generated, try_number) : generate_second_edition(try_number);
+    std::vector<ExamQuestion> questions = exam.edition == 1 ? generate_first_edition(source.generated, try_number)
+                                                            : generate_later_edition(exam.edition, try_number);
 
     std::map<std::string, std::vector<const lesson::Chapter*>> chapters_by_idea;
     for (const lesson::Chapter& chapter : source.situations.chapters)
         chapters_by_idea[idea_in(chapter.id)].push_back(&chapter);
     for (const auto& [idea, chapters] : chapters_by_idea) {
-        if (is_first_edition && std::ranges::count(kFirstEditionIdeas, idea) == 0) continue;
+        if (exam.edition < first_edition_with_situation(idea)) continue;
         const lesson::Chapter& chapter = *chapters[try_number % chapters.size()];
         questions.push_back({chapter.id, idea, play_situation(source.situations, chapter, try_number)});
     }
@@ -192,6 +217,21 @@ ExamTry next_try(const ExamTry& earlier) {
     if (earlier.number != 0) return {.number = earlier.number + 1, .edition = kExamEdition};
     std::random_device random;
     return {.number = random() % kFirstNumbers + 1, .edition = kExamEdition};
+}
+
+ExamResult mark_exam(const std::vector<ExamQuestion>& questions, const ExamTry& exam) {
+    ExamResult result;
+    for (const ExamQuestion& question : questions) {
+        for (Score* score : {&result.total, &result.by_idea[question.idea]}) {
+            ++score->asked;
+            if (exam.answer_to(question.id) == question.correct_answer()) ++score->right;
+        }
+    }
+    for (const auto& [idea, score] : result.by_idea) {
+        const bool is_key_idea = exam.edition >= 3 && std::ranges::count(kKeyIdeas, idea) > 0;
+        if (is_key_idea && 2 * score.right <= score.asked) result.failed_key_ideas.push_back(idea);
+    }
+    return result;
 }
 
 ExamReview review_exam_answer(const ExamQuestion& question, const std::string& given, const Languages& languages) {

@@ -1,6 +1,7 @@
 // The practice exam: the questions of a try, and their review.
 #pragma once
 
+#include <array>
 #include <filesystem>
 #include <map>
 #include <variant>
@@ -13,16 +14,21 @@
 namespace app {
 
 // A stored try derives its questions from its edition and number, so a released edition must never change them.
-inline constexpr std::uint32_t kExamEdition = 2;
+inline constexpr std::uint32_t kExamEdition = 3;
 
 // Returns the number of right answers that pass an exam with this many questions: 80 %, rounded up.
 constexpr std::size_t pass_mark(std::size_t question_count) {
     return (question_count * 4 + 4) / 5;
 }
 
+// These two ideas make Raft safe, and each has a common misconception: that the longest log wins, and that a majority
+// of copies is a commit. From the third edition on, a try asks three questions on each, and passes only if two are
+// right.
+inline constexpr auto kKeyIdeas = std::to_array<std::string_view>({"up-to-date", "old-terms"});
+
 // What the questions are drawn from. The id of each task and each chapter is IDEA-N, such as "persistence-2".
 struct ExamSource {
-    // The generated questions of the first edition, which lectures ask too. Those of the second are listed in exam.cpp.
+    // The generated questions of the first edition, which lectures ask too. Later ones are listed in exam.cpp.
     practice::Assignment generated;
     // A try asks one chapter of this lesson for each idea. The chapter's first step describes a situation, and its
     // second step asks what follows.
@@ -58,6 +64,18 @@ std::vector<ExamQuestion> exam_questions(const ExamSource& source, const ExamTry
 
 // Returns a try without answers that follows `earlier`.
 ExamTry next_try(const ExamTry& earlier);
+
+struct ExamResult {
+    Score total;
+    std::map<std::string, Score> by_idea;
+    std::vector<std::string> failed_key_ideas;
+
+    bool is_passed() const { return total.right >= pass_mark(total.asked) && failed_key_ideas.empty(); }
+    bool has_mistake_in(const std::string& idea) const { return by_idea.at(idea).right < by_idea.at(idea).asked; }
+};
+
+// `questions` are those of the try. A missing answer is wrong.
+ExamResult mark_exam(const std::vector<ExamQuestion>& questions, const ExamTry& exam);
 
 struct ExamReview {
     bool is_right = false;

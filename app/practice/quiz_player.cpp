@@ -81,7 +81,10 @@ void QuizPlayer::update() {
     table_ = table_of(quiz());
     reason_ = details_ = {};
     run_.reset();
+    idea_to_revise_ = {};
     if (!is_final()) return;
+    if (mode_ == Mode::Drill && repeats_error(quizzes_, std::span(answer_).first(number())))
+        idea_to_revise_ = idea_of_case(quiz().case_id);
     reason_ = in_all_languages(*languages_,
                                [&](const render::Catalog& catalog) { return quiz_reason(quiz(), catalog, *given()); });
     details_ =

@@ -35,6 +35,9 @@ class QuizPlayer {
     bool is_finished() const;
     // Returns whether the answer to the current question can no longer be changed.
     bool is_final() const { return given() != nullptr && !is_homework(); }
+    // If the answer to the current question repeats an error in a drill, this is the idea to revise. Otherwise it is
+    // empty.
+    std::string_view idea_to_revise() const { return idea_to_revise_; }
     // Empty until the question is answered.
     const lesson::Texts& reason() const { return reason_; }
     const lesson::Texts& details() const { return details_; }
@@ -64,6 +67,7 @@ class QuizPlayer {
     std::size_t round_start_ = 0; // the index of the first question of the latest round
     std::size_t current_ = 0;
     std::optional<std::size_t> revealed_; // the index of a question
+    std::string_view idea_to_revise_;
     lesson::Texts reason_;
     lesson::Texts details_;
     std::optional<practice::PlayedRun> run_;

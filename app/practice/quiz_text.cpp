@@ -177,8 +177,14 @@ std::vector<std::string> quiz_facts(const Quiz& quiz, const Catalog& catalog) {
     std::vector<std::string> facts{catalog.fill(node.voted_for == raft::kNobody ? "quiz.state" : "quiz.state_with_vote",
                                                 {{"node", catalog.names().of(node.id)},
                                                  {"term", to_string(node.current_term)},
-                                                 {"vote", node_name(node.voted_for, catalog)},
-                                                 {"commit", to_string(node.commit_index)}})};
+                                                 {"vote", node_name(node.voted_for, catalog)}})};
+    // The first drills come before the lesson on commitIndex, so a question has it only where it may matter. Questions
+    // without a case can share their facts with a later one.
+    const bool needs_commit_index = quiz.kind == Quiz::Kind::Commit || quiz.case_id.empty();
+    if (needs_commit_index) {
+        append_sentence(facts.front(), catalog.fill("quiz.commit_index", {{"commit", to_string(node.commit_index)}}),
+                        catalog);
+    }
     const std::string from = catalog.names().of(quiz.message.from);
     const std::string term = to_string(quiz.message.term);
     if (const auto* request = std::get_if<raft::RequestVote>(&quiz.message.body)) {
@@ -192,13 +198,14 @@ std::vector<std::string> quiz_facts(const Quiz& quiz, const Catalog& catalog) {
     practice::Terms terms;
     for (const raft::Entry& entry : request.entries.entries())
         terms.push_back(entry.term);
-    facts.push_back(catalog.fill(terms.empty() ? "quiz.heartbeat" : "quiz.append_entries",
-                                 {{"from", from},
-                                  {"term", term},
-                                  {"index", to_string(request.prev_log_index)},
-                                  {"log_term", to_string(request.prev_log_term)},
-                                  {"entries", practice::write_terms(terms)},
-                                  {"commit", to_string(request.leader_commit)}}));
+    const char* key = needs_commit_index ? "quiz.append_entries_with_commit" : "quiz.append_entries";
+    if (terms.empty()) key = "quiz.heartbeat";
+    facts.push_back(catalog.fill(key, {{"from", from},
+                                       {"term", term},
+                                       {"index", to_string(request.prev_log_index)},
+                                       {"log_term", to_string(request.prev_log_term)},
+                                       {"entries", practice::write_terms(terms)},
+                                       {"commit", to_string(request.leader_commit)}}));
     return facts;
 }
 

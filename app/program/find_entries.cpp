@@ -14,8 +14,8 @@ namespace {
 using FindEntries = std::vector<FindEntry>;
 
 std::string step_title(const Style& style, const LibraryLesson& lesson, std::size_t step) {
-    return style.catalog.fill(
-        "find.step_of", {{"lesson", localized_text(lesson.title, style.language)}, {"step", std::to_string(step + 1)}});
+    return style.catalog.fill("find.step_of", {{"lesson", localized_text(lesson.title, style.language)},
+                                               {"position", lesson.position_text(step, style.catalog)}});
 }
 
 // Says where a link leads, or returns an empty text.

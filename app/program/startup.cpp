@@ -49,14 +49,14 @@ void start_with(Startup& startup, const std::string& path, OpenedFile opened) {
 StartupError start_with_link(Startup& startup, StartupRequest& request) {
     auto result = open_link(*request.file, startup.assets, startup.languages, features());
     if (const auto* problem = std::get_if<file::Problem>(&result)) return problem_line("", *problem);
-    auto& [link, path, opened] = std::get<OpenedShareLink>(result);
+    auto& [link, path, opened, step] = std::get<OpenedShareLink>(result);
     start_with(startup, path, std::move(opened));
     apply_link(link, startup.settings);
     startup.page = link.page;
     startup.screen_parameters = link.screen_parameters;
     startup.question = link.question;
     startup.notice = notice_about(link);
-    if (!request.step) request.step = link.step;
+    startup.step = step;
     if (!request.at && !startup.lesson) request.at = link.at;
     return std::nullopt;
 }
@@ -103,12 +103,12 @@ StartupError choose_first_moment(Startup& startup, const StartupRequest& request
         startup.at = request.at;
     }
     if (request.step) {
-        const std::size_t steps = startup.lesson ? startup.lesson->steps.size() : 0;
+        const std::size_t steps = startup.lesson ? startup.lesson->last_number() : 0;
         if (*request.step < 1 || *request.step > steps) {
             const std::string range = steps > 0 ? ", from 1 to " + std::to_string(steps) : "";
             return path + ": --beat: is " + std::to_string(*request.step) + ", expected a step of a lesson" + range;
         }
-        startup.step = *request.step - 1;
+        startup.step = startup.lesson->first_with_number(static_cast<std::size_t>(*request.step));
     }
     return std::nullopt;
 }

@@ -254,11 +254,9 @@ picture_exam_logs() {
 
 # The student gives the second answer to every question.
 picture_exam_result() {
-    practice='{ "exam": { "number": 1, "edition": 2 } }' open_window '' '#exam=practice'
-    for _ in {1..30}; do press 2 Right; done
+    practice='{ "exam": { "number": 1, "edition": 3 } }' open_window '' '#exam=practice'
+    for _ in {1..35}; do press 2 Right; done
     press Return
-    xdotool mousemove 2 400 click --repeat 9 5
-    settle
     save
 }
 

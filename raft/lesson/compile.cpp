@@ -286,7 +286,9 @@ class ChapterCompiler {
         compiled.condition_met_at = condition_met_at_.value_or(compiled.end);
         if (step.camera) compiled.camera = members(*step.camera, player.world());
         set_subject(compiled, step, before, player.world());
-        compiled.marks = step.marks.value_or(default_marks(before, player.world()));
+        const bool keeps_picture = step.has_same_number && compiled.start == compiled.end && !out_.steps.empty();
+        compiled.marks =
+            step.marks.value_or(keeps_picture ? out_.steps.back().marks : default_marks(before, player.world()));
         if (!step.keep_as.empty()) compiled.kept_logs = newest_terms(player.world());
         if (step.open) compiled.open_message = player.newest_message(*step.open);
         out_.steps.push_back(compiled);
@@ -421,6 +423,23 @@ std::optional<std::size_t> CompiledLesson::find_step(std::string_view id) const 
         if (step(i).id == id) return i;
     }
     return std::nullopt;
+}
+
+std::size_t CompiledLesson::number_of(std::size_t i) const {
+    std::size_t number = 0;
+    for (std::size_t earlier = 0; earlier <= i; ++earlier) {
+        if (!step(earlier).has_same_number) ++number;
+    }
+    return number;
+}
+
+// Past the last number, this returns the number of steps, on which last_with_number() relies.
+std::size_t CompiledLesson::first_with_number(std::size_t number) const {
+    std::size_t current = 0;
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        if (!step(i).has_same_number && ++current == number) return i;
+    }
+    return steps.size();
 }
 
 CompiledLesson compile(Lesson lesson) {

@@ -82,6 +82,15 @@ struct CompiledLesson {
 
     // Returns the index of the step with this id, if there is one.
     std::optional<std::size_t> find_step(std::string_view id) const;
+
+    // Links and options name a step by its number, which counts from 1 across all chapters. Consecutive steps may share
+    // a number; see Step::has_same_number.
+    std::size_t number_of(std::size_t i) const;
+    // Returns 0 if there are no steps.
+    std::size_t last_number() const { return steps.empty() ? 0 : number_of(steps.size() - 1); }
+    // These return the index of the first and of the last step with this number, which is from 1 to last_number().
+    std::size_t first_with_number(std::size_t number) const;
+    std::size_t last_with_number(std::size_t number) const { return first_with_number(number + 1) - 1; }
 };
 
 // Plays the whole lesson, which takes milliseconds.

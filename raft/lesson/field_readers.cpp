@@ -84,6 +84,16 @@ raft::NodeSet read_nodes(const Field& field, int nodes) {
     return file::read_nodes(field, nodes, "the names of nodes such as \"AB\", from ");
 }
 
+std::string read_language(const Field& field) {
+    constexpr std::string_view kExpected = "a language code of letters, digits and dashes";
+    std::string code = file::normalize_name(field.text(kExpected));
+    const bool is_valid = !code.empty() && std::ranges::all_of(code, [](char c) {
+        return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-';
+    });
+    if (!is_valid) field.reject(kExpected);
+    return code;
+}
+
 Texts read_texts(const Field& field, const std::vector<std::string>& languages) {
     Texts texts;
     const auto* members = field.present() ? std::get_if<file::JsonValue::Object>(&field.value()->value) : nullptr;

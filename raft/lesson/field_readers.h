@@ -49,6 +49,9 @@ Group read_group(const file::Field& field, int nodes, bool allow_majority = fals
 // Reads one or more nodes: "AB".
 raft::NodeSet read_nodes(const file::Field& field, int nodes);
 
+// Reads a language code such as "en" or "pt-br".
+std::string read_language(const file::Field& field);
+
 // Reads a text by language: { "en": …, "zh": … }, or a plain string for all languages. A language that the lesson does
 // not have is a problem; a missing translation is not.
 Texts read_texts(const file::Field& field, const std::vector<std::string>& languages);

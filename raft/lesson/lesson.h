@@ -96,6 +96,18 @@ inline constexpr raft::Index kMaxKeptEntries = 4;
 
 inline constexpr int kMaxPoints = 100;
 
+// A statement that stays beside the cluster from the first step that names it, such as an item of a checklist.
+struct Note {
+    std::string id; // unique in the lesson
+    Texts title;
+    Texts reason;                          // a few words below the title; may be empty
+    std::vector<std::string> follows_from; // the ids of earlier notes, from which arrows lead to this one
+
+    friend bool operator==(const Note&, const Note&) = default;
+};
+
+inline constexpr std::size_t kMaxNotes = 6;
+
 struct Step {
     std::string id; // unique in the lesson; lower-case letters, digits and dashes
     Texts text;     // one to three sentences
@@ -126,6 +138,10 @@ struct Step {
     std::string keep_as = {};
     // The step shows the card of the newest such message that has been sent by its end.
     std::optional<MessagePattern> open = {};
+    std::vector<std::string> notes = {}; // the ids of the notes that the step is about
+    // The step shares the number of the previous one. Links, options and progress files count numbers, so a step that
+    // has been given out can be divided without changing their meaning. Never set in the first step of an episode.
+    bool has_same_number = false;
 
     friend bool operator==(const Step&, const Step&) = default;
 };
@@ -153,6 +169,9 @@ struct Chapter {
     HiddenParts hidden;            // at the start; early steps hide what they have not explained yet
     std::vector<Episode> episodes; // sorted by first_step; the first one begins at step 0
     std::vector<Step> steps;       // at least one
+
+    // Returns how many numbers the first `count` steps have; see Step::has_same_number.
+    std::size_t numbers_in_first(std::size_t count) const;
 
     friend bool operator==(const Chapter&, const Chapter&) = default;
 };
@@ -192,6 +211,7 @@ struct Lesson {
     HomeworkSettings homework = {};
     std::string source = {}; // only of a lesson of tasks: its file as strict JSON with normalized keys
     bool log_view = false;   // the logs form a table beside the ring in all steps, instead of standing beside the nodes
+    std::vector<Note> notes = {}; // at most kMaxNotes
 
     friend bool operator==(const Lesson&, const Lesson&) = default;
 };
@@ -208,6 +228,9 @@ struct Defect {
 // Returns a step's number and id: "step 4 'after'". Steps are numbered from 1 across all chapters, as in `shot --beat`.
 std::string name_of_step(const Lesson& lesson, std::size_t chapter, std::size_t index_in_chapter);
 
+// Returns the notes that the step is about, in the order of the lesson.
+std::vector<const Note*> notes_of(const Lesson& lesson, const Step& step);
+
 // The location of a text, in the same form as in a Defect.
 struct TextLocation {
     std::size_t step = 0;
@@ -221,6 +244,11 @@ void for_each_text(const Lesson& lesson, const Visitor& visit) {
     if (!lesson.about.empty()) visit(TextLocation{0, "about"}, lesson.about);
     for (std::size_t i = 0; i < lesson.misconceptions.size(); ++i)
         visit(TextLocation{0, "misconceptions[" + std::to_string(i) + ']'}, lesson.misconceptions[i]);
+    for (std::size_t i = 0; i < lesson.notes.size(); ++i) {
+        const std::string path = "notes[" + std::to_string(i) + "].";
+        visit(TextLocation{0, path + "title"}, lesson.notes[i].title);
+        if (!lesson.notes[i].reason.empty()) visit(TextLocation{0, path + "reason"}, lesson.notes[i].reason);
+    }
     std::size_t step_index = 0;
     for (std::size_t c = 0; c < lesson.chapters.size(); ++c) {
         const Chapter& chapter = lesson.chapters[c];

@@ -15,9 +15,6 @@
 
 namespace lesson {
 RAFTARIUM_ABI_BEGIN
-
-// --- Lessons ---
-
 namespace {
 
 using file::Field;
@@ -30,6 +27,7 @@ constexpr std::array<Keyword<Choice::Kind>, 2> kAnswers{{{"yes", Choice::Kind::Y
 struct StepContext {
     const PartNames& parts;
     const std::vector<std::string>& languages;
+    const std::vector<Note>& notes;
     int nodes;
     sim::Timing& current_timing; // the timing before the step; read_step updates it
 };
@@ -56,22 +54,12 @@ class IndependentFields {
     bool is_object_ = false;
 };
 
-// Reads the id of a chapter or step.
+// Reads the id of a chapter, a step or a note.
 std::string read_id(const Field& field) {
     constexpr std::string_view kExpected = "a name such as \"first-election\"";
     std::string id = normalize_id(field.text(kExpected));
     if (id.empty()) field.reject(kExpected);
     return id;
-}
-
-std::string read_language(const Field& field) {
-    constexpr std::string_view kExpected = "a language code of letters, digits and dashes";
-    std::string code = file::normalize_name(field.text(kExpected));
-    const bool is_valid = !code.empty() && std::ranges::all_of(code, [](char c) {
-        return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-';
-    });
-    if (!is_valid) field.reject(kExpected);
-    return code;
 }
 
 Choice read_choice(const Field& field, const StepContext& context) {
@@ -167,11 +155,21 @@ std::string read_kept_label(const Field& field) {
     return label;
 }
 
+// Reads a list of ids, each of which must be that of one of the notes.
+std::vector<std::string> read_note_ids(const Field& field, const std::vector<Note>& notes, std::string_view expected) {
+    std::vector<std::string> ids;
+    for_each_element(field, "a list of the ids of notes", [&](const Field& id) {
+        ids.push_back(read_id(id));
+        if (std::ranges::count(notes, ids.back(), &Note::id) == 0) id.reject(expected);
+    });
+    return ids;
+}
+
 Step read_step(const Field& field, const StepContext& context, bool dims_by_default) {
     const IndependentFields fields(
         field, {"id",     "world",  "text",      "point",   "dim_rest", "log_view", "camera", "speed",
                 "inputs", "until",  "waits_for", "goes_on", "show",     "hide",     "expect", "ask",
-                "task",   "points", "subject",   "marks",   "keep_as",  "open"});
+                "task",   "points", "subject",   "marks",   "keep_as",  "open",     "notes",  "same_number"});
     Step step;
     if (fields["id"].present()) step.id = read_id(fields["id"]);
     if (fields["task"].present()) step.task = read_task(fields["task"], context.nodes, context.languages);
@@ -186,6 +184,8 @@ Step read_step(const Field& field, const StepContext& context, bool dims_by_defa
     if (fields["marks"].present()) step.marks = read_marks(fields["marks"]);
     if (fields["keep_as"].present()) step.keep_as = read_kept_label(fields["keep_as"]);
     if (fields["open"].present()) step.open = read_message_pattern(fields["open"], context.nodes);
+    step.notes = read_note_ids(fields["notes"], context.notes, "the id of one of the lesson's notes");
+    if (fields["same_number"].present()) step.has_same_number = fields["same_number"].boolean();
     if (fields["camera"].present()) step.camera = read_group(fields["camera"], context.nodes);
     if (fields["speed"].present()) step.speed = fields["speed"].integer(1, 4000);
     step.inputs = file::read_relative_inputs(fields["inputs"], context.nodes, context.current_timing);
@@ -240,10 +240,11 @@ class UniqueIds {
     }
 
     // Returns an id such as "step-3" for a part that has none. Call it after all ids of the file have been added.
-    std::string make(std::string_view kind, std::size_t number) const {
+    std::string make(std::string_view kind, std::size_t number) {
         std::string id = std::string(kind) + '-' + std::to_string(number);
         while (std::ranges::find(used_, id, &UsedId::id) != used_.end())
             id += "-b";
+        used_.push_back({id, {}});
         return id;
     }
 
@@ -255,12 +256,29 @@ class UniqueIds {
     std::vector<UsedId> used_;
 };
 
-Chapter read_chapter(const Field& field, const std::vector<std::string>& languages, const PartNames& part_names,
-                     bool dims_by_default, UniqueIds& step_ids) {
+void read_notes(const Field& field, Lesson& lesson) {
+    UniqueIds ids;
+    for_each_element(field, "a list of notes", [&](const Field& element) {
+        const Fields fields(element);
+        fields.allow_only({"id", "title", "reason", "follows_from"});
+        Note note;
+        note.id = read_id(fields["id"]);
+        note.title = read_texts(fields["title"], lesson.languages);
+        if (fields["reason"].present()) note.reason = read_texts(fields["reason"], lesson.languages);
+        note.follows_from = read_note_ids(fields["follows_from"], lesson.notes, "the id of an earlier note");
+        lesson.notes.push_back(std::move(note));
+        ids.add(fields["id"], lesson.notes.back().id);
+    });
+    if (lesson.notes.size() > kMaxNotes) field.reject("at most " + std::to_string(kMaxNotes) + " notes");
+}
+
+// `lesson` has its languages and notes already.
+Chapter read_chapter(const Field& field, const Lesson& lesson, const PartNames& part_names, bool dims_by_default,
+                     UniqueIds& step_ids) {
     const IndependentFields fields(field, {"id", "title", "world", "hide", "beats"});
     Chapter chapter;
     if (fields["id"].present()) chapter.id = read_id(fields["id"]);
-    chapter.title = read_texts(fields["title"], languages);
+    chapter.title = read_texts(fields["title"], lesson.languages);
     for (std::string& name : read_parts(fields["hide"], part_names))
         chapter.hidden.insert(std::move(name));
 
@@ -281,23 +299,26 @@ Chapter read_chapter(const Field& field, const std::vector<std::string>& languag
             chapter.episodes.push_back({read_world_setup(world, current_timing), i});
         }
         const sim::Config& config = chapter.episodes.back().setup.config;
-        chapter.steps.push_back(read_step(step.with_names(config.names),
-                                          {part_names, languages, config.options.nodes, current_timing},
-                                          dims_by_default));
+        chapter.steps.push_back(read_step(
+            step.with_names(config.names),
+            {part_names, lesson.languages, lesson.notes, config.options.nodes, current_timing}, dims_by_default));
+        const bool needs_own_number = chapter.episodes.back().first_step == i || chapter.steps.back().task;
+        if (chapter.steps.back().has_same_number && needs_own_number)
+            step_fields["same_number"].reject("false in a task, and in the first step of a chapter or world");
         step_ids.add(step_fields["id"], chapter.steps.back().id);
         field.problem().end_part();
     }
     return chapter;
 }
 
-void add_missing_ids(Lesson& lesson, const UniqueIds& chapter_ids, const UniqueIds& step_ids) {
+void add_missing_ids(Lesson& lesson, UniqueIds& chapter_ids, UniqueIds& step_ids) {
     std::size_t chapter_number = 0;
     std::size_t step_number = 0;
     for (Chapter& chapter : lesson.chapters) {
         ++chapter_number;
         if (chapter.id.empty()) chapter.id = chapter_ids.make("chapter", chapter_number);
         for (Step& step : chapter.steps) {
-            ++step_number;
+            if (!step.has_same_number) ++step_number;
             if (step.id.empty()) step.id = step_ids.make("step", step_number);
             if (step.question && step.question->decided_at.empty()) step.question->decided_at = step.id;
         }
@@ -359,9 +380,9 @@ Lesson read_lesson_object(const file::JsonValue& root, const PartNames& parts, F
     const Field format = Fields(object)["raftarium"];
     check_format(format, problem);
     if (format.present() && problem.found()) return {}; // the rest may be right in that format
-    const IndependentFields fields(
-        object, {"raftarium", "languages", "title", "about", "misconceptions", "topic", "order", "homework", "dim_rest",
-                 "symbols", "log_view", "id", "fingerprint", "original_tasks", "sign_in", "for_students", "chapters"});
+    const IndependentFields fields(object, {"raftarium", "languages", "title", "about", "misconceptions", "topic",
+                                            "order", "homework", "dim_rest", "symbols", "log_view", "id", "fingerprint",
+                                            "original_tasks", "sign_in", "for_students", "notes", "chapters"});
     Lesson lesson;
     read_languages(fields["languages"], lesson.languages);
     // Without the languages, every text would be reported. So the check goes on with those of the program.
@@ -369,6 +390,7 @@ Lesson read_lesson_object(const file::JsonValue& root, const PartNames& parts, F
     lesson.title = read_texts(fields["title"], lesson.languages);
     if (fields["about"].present()) lesson.about = read_texts(fields["about"], lesson.languages);
     read_misconceptions(fields["misconceptions"], lesson);
+    read_notes(fields["notes"], lesson);
     if (fields["topic"].present()) lesson.topic = read_name(fields["topic"], kTopics);
     if (fields["order"].present()) lesson.order = fields["order"].integer(0, 1'000'000);
 
@@ -383,8 +405,7 @@ Lesson read_lesson_object(const file::JsonValue& root, const PartNames& parts, F
     UniqueIds chapter_ids;
     UniqueIds step_ids;
     for (std::size_t i = 0; i < count && !problem.found(); ++i) {
-        lesson.chapters.push_back(
-            read_chapter(chapters.element(i), lesson.languages, parts, dims_by_default, step_ids));
+        lesson.chapters.push_back(read_chapter(chapters.element(i), lesson, parts, dims_by_default, step_ids));
         chapter_ids.add(Fields(chapters.element(i))["id"], lesson.chapters.back().id);
         problem.end_part();
     }
@@ -422,143 +443,6 @@ bool is_lesson(std::string_view json_text) {
     const auto* root = std::get_if<file::JsonValue>(&parsed);
     const auto* object = root == nullptr ? nullptr : std::get_if<file::JsonValue::Object>(&root->value);
     return object != nullptr && file::find_key(*object, "chapters") != object->end();
-}
-
-// --- Translations ---
-
-namespace {
-
-class TranslationReader {
-  public:
-    TranslationReader(Lesson& lesson, std::string language) : lesson_(lesson), language_(std::move(language)) {}
-
-    void read(const Fields& fields) const {
-        add(fields["title"], lesson_.title);
-        add(fields["about"], lesson_.about);
-        read_list(fields["misconceptions"], "no more texts than the lesson has", lesson_.misconceptions.size(),
-                  [this](std::size_t i, const Field& text) { add(text, lesson_.misconceptions[i]); });
-        read_by_id(fields["chapters"], "chapter", [this](const std::string& id, const Field& field) {
-            const auto chapter = std::ranges::find(lesson_.chapters, id, &Chapter::id);
-            if (chapter == lesson_.chapters.end()) return false;
-            read_chapter(field, *chapter);
-            return true;
-        });
-    }
-
-  private:
-    void add(const Field& field, Texts& texts) const {
-        if (field.present()) texts.add(language_, field.text("a text"));
-    }
-
-    // Reads an object whose keys are ids. `read_one` returns false if the lesson has no such id.
-    template <class ReadOne>
-    void read_by_id(const Field& field, std::string_view kind_name, const ReadOne& read_one) const {
-        if (!field.present()) return;
-        const Fields fields(field);
-        const auto* members = std::get_if<file::JsonValue::Object>(&field.value()->value);
-        if (members == nullptr) return;
-        for (const file::JsonMember& member : *members) {
-            if (read_one(normalize_id(member.key), fields[member.key])) continue;
-            field.problem().add(field.path() + '.' + file::printable(member.key),
-                                "unknown key, expected the id of a " + std::string(kind_name));
-        }
-    }
-
-    // Reads a list of at most `max_count` texts, in order.
-    template <class ReadOne>
-    static void read_list(const Field& field, std::string_view expected, std::size_t max_count,
-                          const ReadOne& read_one) {
-        if (!field.present()) return;
-        const std::size_t count = field.list("a list of texts").size();
-        for (std::size_t i = 0; i < std::min(count, max_count); ++i)
-            read_one(i, field.element(i));
-        if (count > max_count) field.element(max_count).reject(expected);
-    }
-
-    void read_chapter(const Field& field, Chapter& chapter) const {
-        const Fields fields(field);
-        fields.allow_only({"title", "beats"});
-        add(fields["title"], chapter.title);
-        read_by_id(fields["beats"], "step of this chapter", [&](const std::string& id, const Field& step_field) {
-            const auto step = std::ranges::find(chapter.steps, id, &Step::id);
-            if (step == chapter.steps.end()) return false;
-            read_step(step_field, *step);
-            return true;
-        });
-    }
-
-    void read_step(const Field& field, Step& step) const {
-        const Fields fields(field);
-        fields.allow_only({"text", "waits_for", "question", "why", "choices", "task"});
-        add(fields["text"], step.text);
-        add(fields["waits_for"], step.waits_for);
-        if (const Field task = fields["task"]; task.present()) {
-            if (step.task) {
-                read_task(task, *step.task);
-            } else {
-                task.reject("nothing: this step has no task");
-            }
-        }
-        for (const std::string_view key : {"question", "why", "choices"}) {
-            if (!step.question && fields[key].present())
-                return fields[key].reject("nothing: this step has no question");
-        }
-        if (!step.question) return;
-        add(fields["question"], step.question->text);
-        add(fields["why"], step.question->explanation);
-        read_choices(fields["choices"], step.question->choices);
-    }
-
-    void read_task(const Field& field, Task& task) const {
-        const Fields fields(field);
-        fields.allow_only({"title", "hint", "why", "goals"});
-        add(fields["title"], task.title);
-        add(fields["hint"], task.hint);
-        add(fields["why"], task.why);
-        // The list "goals" translates the goals (or the milestones, if there are no goals), and then the violation.
-        std::vector<Texts*> goals;
-        if (auto* challenge = std::get_if<Challenge>(&task.what)) {
-            for (Challenge::Goal& goal : challenge->goals.empty() ? challenge->milestones : challenge->goals)
-                goals.push_back(&goal.text);
-            if (!challenge->violation.empty()) goals.push_back(&challenge->violation);
-        }
-        read_list(fields["goals"], "no more texts than the task has goals", goals.size(),
-                  [&](std::size_t i, const Field& text) { add(text, *goals[i]); });
-    }
-
-    // Reads the translations of those choices that are texts, in order.
-    void read_choices(const Field& field, std::vector<Choice>& choices) const {
-        std::vector<Choice*> text_choices;
-        for (Choice& choice : choices) {
-            if (choice.kind == Choice::Kind::Text) text_choices.push_back(&choice);
-        }
-        read_list(field, "no more texts than the question has", text_choices.size(),
-                  [&](std::size_t i, const Field& text) { add(text, text_choices[i]->text); });
-    }
-
-    Lesson& lesson_;
-    std::string language_;
-};
-
-} // namespace
-
-std::optional<file::Problem> add_translation(Lesson& lesson, std::string_view json_text) {
-    const auto parsed = file::parse_json(json_text);
-    if (const auto* problem = std::get_if<file::Problem>(&parsed)) return *problem;
-    FirstProblem problem;
-    const Fields fields(Field(&std::get<file::JsonValue>(parsed), "", problem));
-    fields.allow_only({"raftarium", "language", "title", "about", "misconceptions", "chapters"});
-    fields["raftarium"].integer(1, 1); // reports a problem unless the format is 1
-    const std::string language = read_language(fields["language"]);
-    if (std::ranges::find(lesson.languages, language) != lesson.languages.end()) {
-        fields["language"].reject("a language that the lesson does not have yet");
-    }
-    Lesson translated = lesson;
-    translated.languages.push_back(language);
-    if (!problem.found()) TranslationReader(translated, language).read(fields);
-    if (problem.found()) return *problem.get();
-    lesson = std::move(translated);
-    return std::nullopt;
 }
 
 RAFTARIUM_ABI_END

@@ -78,12 +78,16 @@ std::string print(const CompiledLesson& compiled, std::string_view language, con
             text += '\n' + std::to_string(step.chapter + 1) + ". " +
                     strip_markup(compiled.chapter_of(i).title.in(language)) + "\n\n";
         }
-        const std::string number = std::to_string(i + 1);
+        const std::string number = compiled.step(i).has_same_number ? "" : std::to_string(compiled.number_of(i));
         const std::string indent(kIndent, ' ');
         const std::size_t padding = number.size() < kStepNumberWidth ? kStepNumberWidth - number.size() : 0;
         text += std::string(padding, ' ') + number + "  ";
         if (compiled.step(i).question) text += question_line(compiled, i, language, labels) + indent;
         text += strip_markup(compiled.step(i).text.in(language)) + '\n';
+        for (const Note* note : notes_of(lesson, compiled.step(i))) {
+            text += indent + "[" + strip_markup(note->title.in(language)) + "]";
+            text += (note->reason.empty() ? "" : " ") + strip_markup(note->reason.in(language)) + '\n';
+        }
         for (const Answer& answer : answers_at(compiled, i))
             text += indent + answer_line(compiled, answer, language, labels);
     }

@@ -150,7 +150,6 @@ struct CardAreas {
     Rect area = {};
     Rect close_button = {};
     Rect buttons = {};
-    bool replaces_ring = false; // the stage is too small for both
 
     friend bool operator==(const CardAreas&, const CardAreas&) = default;
 };
@@ -166,6 +165,7 @@ struct Scene {
     Rect heal_button = {};         // empty unless there is a partition and View::interactive is set
     LogWindow logs = {};
     CardAreas card = {};
+    bool has_ring = true; // of a stage; see StageAreas::has_ring()
 
     friend bool operator==(const Scene&, const Scene&) = default;
 };

@@ -83,6 +83,15 @@ struct KeptLogs {
     bool is_current = false;
 };
 
+// A statement that a lesson keeps beside the cluster; see lesson::Note.
+struct LessonNote {
+    std::string title;
+    std::string reason = {};
+    std::vector<std::size_t> follows_from = {}; // the indexes of earlier notes
+    bool is_visible = false;                    // a note has its position before it appears, so that none moves
+    bool is_current = false;
+};
+
 // The variables of a node that the table can show beside its log.
 struct NodeVariables {
     raft::Term current_term = 0;
@@ -134,6 +143,8 @@ struct View {
     bool interactive = false; // a click on the stage can heal a partition
     std::optional<LessonStep> step = {};
     std::optional<Mention> hovered_mention = {}; // in a sentence beside the picture
+    std::vector<LessonNote> notes = {};
+    bool is_about_notes = false; // a stage that is too small for both then shows the notes instead of the cluster
 
     // Returns whether the entries with this command belong to the subject of a lesson's step.
     bool is_about(std::string_view command) const;

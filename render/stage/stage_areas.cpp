@@ -5,6 +5,7 @@
 
 #include "render/stage/cluster_logs.h"
 #include "render/stage/message_card.h"
+#include "render/stage/notes_picture.h"
 #include "render/stage/violation_picture.h"
 
 namespace render {
@@ -86,12 +87,30 @@ StageAreas areas_with_card(const View& view, int nodes, Rect whole) {
     return areas;
 }
 
+StageAreas areas_without_notes(const View& view, int nodes, Rect whole) {
+    StageAreas areas;
+    if (view.message_card != nullptr) areas = areas_with_card(view, nodes, whole);
+    return areas.has_card() ? areas : areas_without_card(view, whole);
+}
+
+// The notes get a column if the ring and the table still fit side by side.
+StageAreas areas_with_notes(const View& view, int nodes, Rect whole) {
+    const float width = std::round(kNotesWidth * view.font_size);
+    const Rect rest{whole.x, whole.y, whole.width - width, whole.height};
+    if (table_width_beside_ring({rest.width, rest.height}, view.font_size) > 0) {
+        StageAreas areas = areas_without_notes(view, nodes, rest);
+        areas.notes = {rest.right(), whole.y, width, whole.height};
+        return areas;
+    }
+    if (view.is_about_notes) return {.table = view.log_panel, .notes = whole};
+    return areas_without_notes(view, nodes, whole);
+}
+
 } // namespace
 
 StageAreas stage_areas(const View& view, int nodes, Rect whole) {
-    StageAreas areas;
-    if (view.message_card != nullptr) areas = areas_with_card(view, nodes, whole);
-    if (!areas.has_card()) areas = areas_without_card(view, whole);
+    StageAreas areas =
+        view.notes.empty() ? areas_without_notes(view, nodes, whole) : areas_with_notes(view, nodes, whole);
     areas.whole = whole;
     return areas;
 }

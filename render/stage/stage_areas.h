@@ -1,5 +1,5 @@
-// Divides the area of a stage between the ring, the table of logs, the card of a message and the caption of a
-// violation. All lengths are in pixels.
+// Divides the area of a stage between the ring, the table of logs, the card of a message, the caption of a violation
+// and the notes of a lesson. All lengths are in pixels.
 #pragma once
 
 #include "render/scene/geometry.h"
@@ -13,10 +13,11 @@ struct StageAreas {
     Rect table = {}; // empty unless the table of logs is outside `ring`; the layout of the ring may then include one
     Rect violation = {}; // for the caption of a violation; it may cover the bottom of `table`
     Rect card = {};      // of a message; empty if there is none, or if it has no buttons and does not fit
+    Rect notes = {};     // empty if there are none, or if they do not fit
 
     bool has_card() const { return card.height > 0; }
-    // Returns whether the stage is so small that the table and the card fill it.
-    bool card_replaces_ring() const { return has_card() && ring.width <= 0; }
+    // A small stage has no ring if the notes fill it, or the table and the card do.
+    bool has_ring() const { return ring.width > 0 || !(has_card() || notes.width > 0); }
 };
 
 StageAreas stage_areas(const View& view, int nodes, Rect whole);

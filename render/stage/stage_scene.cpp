@@ -19,6 +19,7 @@
 #include "render/stage/message_positions.h"
 #include "render/stage/node_layout.h"
 #include "render/stage/node_picture.h"
+#include "render/stage/notes_picture.h"
 #include "render/stage/partition_picture.h"
 #include "render/stage/timing_labels.h"
 #include "render/stage/violation_picture.h"
@@ -143,11 +144,12 @@ Rect area_below_leases(const sim::World& world, const View& view, Rect ring) {
 }
 
 Scene scene_without_ring(const sim::World& world, const View& view, const StageAreas& areas) {
-    Scene scene{.area = areas.whole, .shapes = {}, .hits = {}, .halos = {}, .card = {.replaces_ring = true}};
+    Scene scene{.area = areas.whole, .shapes = {}, .hits = {}, .halos = {}, .has_ring = false};
     const StageThemes themes = stage_themes(view, world);
     const StageLayout no_layout;
     FreeSpace space(areas.whole);
     draw_table({world, view, themes.normal, *view.catalog, no_layout, scene, space, themes}, areas, {});
+    draw_notes(scene, view, areas.notes);
     return scene;
 }
 
@@ -175,7 +177,7 @@ Scene stage_scene_in(const sim::World& world, const View& view, const StageAreas
         without_card.message_card = nullptr;
         return stage_scene_in(world, without_card, areas, layout_cache);
     }
-    if (areas.card_replaces_ring()) return scene_without_ring(world, view, areas);
+    if (!areas.has_ring()) return scene_without_ring(world, view, areas);
     const Rect area = areas.ring;
     Scene scene{.area = area, .shapes = {}, .hits = {}, .halos = {}};
     scene.shapes.reserve(512);
@@ -223,6 +225,7 @@ Scene stage_scene_in(const sim::World& world, const View& view, const StageAreas
     apply_camera(canvas, column.width > 0 ? bounding_rect(area, column) : area);
     scene.area = view.log_panel.width > 0 ? bounding_rect(areas.whole, panels_of(view)) : areas.whole;
     draw_table(canvas, areas, table);
+    draw_notes(scene, view, areas.notes);
     draw_number_badges(scene, view);
     draw_violation(scene, view, areas.violation);
     return scene;

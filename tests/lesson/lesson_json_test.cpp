@@ -37,17 +37,18 @@ TEST(ReadLesson, rejects_a_file_that_is_not_a_lesson_object) {
 }
 
 TEST(ReadLesson, rejects_unknown_keys_at_every_level) {
-    EXPECT_EQ(
-        read_error(R"({ "raftarium": 1, "nodes": 5 })"),
-        "nodes: unknown key, expected one of raftarium, languages, title, about, misconceptions, topic, order, "
-        "homework, dim_rest, symbols, log_view, id, fingerprint, original_tasks, sign_in, for_students, chapters");
+    EXPECT_EQ(read_error(R"({ "raftarium": 1, "nodes": 5 })"),
+              "nodes: unknown key, expected one of raftarium, languages, title, about, misconceptions, topic, order, "
+              "homework, dim_rest, symbols, log_view, id, fingerprint, original_tasks, sign_in, for_students, notes, "
+              "chapters");
     EXPECT_EQ(read_error(lesson_with_steps(step("b"), "\"colour\": 1, ")),
               "chapters[0].colour: unknown key, expected one of id, title, world, hide, beats");
     EXPECT_EQ(
         error_with("\"speeed\": 5"),
         std::string(kStepPath) +
             "speeed: unknown key, expected one of id, world, text, point, dim_rest, log_view, camera, speed, "
-            "inputs, until, waits_for, goes_on, show, hide, expect, ask, task, points, subject, marks, keep_as, open");
+            "inputs, until, waits_for, goes_on, show, hide, expect, ask, task, points, subject, marks, keep_as, open, "
+            "notes, same_number");
     EXPECT_EQ(error_with(R"("until": { "when": { "leader": "exists" }, "after": 5 })"),
               std::string(kStepPath) + "until.after: unknown key, expected one of when, then, within");
 }
@@ -60,6 +61,31 @@ TEST(ReadLesson, rejects_a_lesson_without_chapters_steps_or_languages) {
               "languages: is a list, expected a list of at least one language");
     EXPECT_EQ(read_error(R"({ "raftarium": 1, "languages": ["en", "en"], "title": { "en": "T" } })"),
               "languages[1]: is \"en\", expected each language once");
+}
+
+TEST(ReadLesson, rejects_notes_that_do_not_exist_or_follow_from_later_ones) {
+    const auto error_with_notes = [](const std::string& notes, const std::string& step_fields = "") {
+        std::string text = lesson_with_steps(step("b", step_fields));
+        return read_error(text.insert(text.find("\"chapters\""), "\"notes\": [" + notes + "], "));
+    };
+    EXPECT_EQ(error_with_notes(R"({ "id": "x", "title": "X" })", R"("notes": ["x"])"), "fine");
+    EXPECT_EQ(error_with_notes(R"({ "id": "x", "title": "X" })", R"("notes": ["y"])"),
+              std::string(kStepPath) + "notes[0]: is \"y\", expected the id of one of the lesson's notes");
+    EXPECT_EQ(error_with_notes(R"({ "id": "x", "title": "X", "follows_from": ["x"] })"),
+              "notes[0].follows_from[0]: is \"x\", expected the id of an earlier note");
+}
+
+TEST(ReadLesson, rejects_a_shared_number_in_the_first_step) {
+    EXPECT_EQ(error_with(R"("same_number": true)"),
+              std::string(kStepPath) +
+                  "same_number: is true, expected false in a task, and in the first step of a chapter or world");
+}
+
+TEST(ReadLesson, dividing_a_step_keeps_the_default_ids_of_the_later_ones) {
+    const lesson::Lesson lesson = lesson_test::read(
+        lesson_with_steps(R"({ "text": "1" }, { "text": "1b", "same_number": true }, { "text": "2" })"));
+    EXPECT_EQ(lesson.chapters.at(0).steps.at(1).id, "step-1-b");
+    EXPECT_EQ(lesson.chapters.at(0).steps.at(2).id, "step-2");
 }
 
 TEST(ReadLesson, rejects_texts_in_a_language_that_the_lesson_does_not_have) {

@@ -132,17 +132,21 @@ TEST_P(Shipped, prints_every_step) {
     }
 }
 
-TEST_P(Shipped, every_step_has_a_claim_or_a_pointer) {
+TEST_P(Shipped, every_step_has_a_claim_a_pointer_or_a_note) {
     for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
-        EXPECT_FALSE(lesson.step(i).expect.empty() && lesson.step(i).pointers.empty()) << lesson.step(i).id;
+        const lesson::Step& step = lesson.step(i);
+        EXPECT_FALSE(step.expect.empty() && step.pointers.empty() && step.notes.empty()) << step.id;
     }
 }
 
-TEST_P(Shipped, has_the_golden_world_after_every_step) {
+// Links and progress files count numbers, so the golden file of a released lesson stays as it is if a step is divided.
+TEST_P(Shipped, has_the_golden_world_after_every_number) {
     std::ostringstream found;
-    for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
-        found << lesson.step(i).id << ' ' << lesson.steps[i].start << ' ' << lesson.steps[i].end << ' ' << std::hex
-              << sim::digest(at_end(i)) << std::dec << '\n';
+    for (std::size_t number = 1; number <= lesson.last_number(); ++number) {
+        const std::size_t first = lesson.first_with_number(number);
+        const std::size_t last = lesson.last_with_number(number);
+        found << lesson.step(first).id << ' ' << lesson.steps[first].start << ' ' << lesson.steps[last].end << ' '
+              << std::hex << sim::digest(at_end(last)) << std::dec << '\n';
     }
     golden::expect("lesson", GetParam(), found.str());
 }

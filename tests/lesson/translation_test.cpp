@@ -44,6 +44,17 @@ TEST(Translation, missing_text_is_a_defect) {
     EXPECT_EQ(defects[1].location, "step 1 'b': text.de");
 }
 
+TEST(Translation, covers_the_notes_of_a_lesson) {
+    std::string text = lesson_with_steps(step("b"));
+    text.insert(text.find("\"chapters\""), R"("notes": [ { "id": "n", "title": "Note", "reason": "Reason" } ], )");
+    lesson::Lesson lesson = read(text);
+    const char* german =
+        R"({ "raftarium": 1, "language": "de", "notes": { "n": { "title": "Notiz", "reason": "Grund" } } })";
+    ASSERT_EQ(lesson::add_translation(lesson, german), std::nullopt);
+    EXPECT_EQ(lesson.notes.at(0).title.in("de"), "Notiz");
+    EXPECT_EQ(lesson.notes.at(0).reason.in("de"), "Grund");
+}
+
 TEST(Translation, covers_the_misconceptions_of_a_lesson) {
     std::string text = lesson_with_steps(step("b"));
     text.insert(text.find("\"chapters\""), R"("misconceptions": [ { "en": "Wrong.", "zh": "错。" } ], )");

@@ -210,7 +210,7 @@ def axe_finds_nothing_serious_on_any_kind_of_screen(page):
     for button in ("Begin the exam", "Overview", "Finish the exam", "Finish anyway"):
         reader.press(button)
         has_no_serious_violations(page)
-    reader.find("heading", "0 of 30 right")
+    reader.find("heading", "0 of 35 right")
     page.ask("location.hash = 'challenge=code-1'")
     reader.press("currentTerm, role = m.term, follower")
     reader.find("heading", "Goal")

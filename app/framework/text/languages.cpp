@@ -217,6 +217,7 @@ std::string_view lesson_about_term(std::string_view id) {
                                                                    {"pre_vote", "pre-vote"},
                                                                    {"prev_log", "log-matching"},
                                                                    {"quorum", "what-raft-tolerates"},
+                                                                   {"rpc", "walkthrough"},
                                                                    {"snapshot", "log-compaction"},
                                                                    {"split_vote", "why-random-timeouts"},
                                                                    {"state_machine", "state-machines"},

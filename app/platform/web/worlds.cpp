@@ -11,13 +11,15 @@
 
 namespace {
 
-// One line for each step: id, start, end, and the digest of the world at the end.
+// One line for each number of a step: id, start, end, and the digest of the world at the end.
 std::string digests_of(const lesson::CompiledLesson& lesson) {
     std::string text;
-    for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
-        const lesson::CompiledStep& step = lesson.steps[i];
-        history::Run run = lesson.episodes[step.episode].run();
-        text += fmt::format("{} {} {} {:x}\n", lesson.step(i).id, step.start, step.end, sim::digest(run.at(step.end)));
+    for (std::size_t number = 1; number <= lesson.last_number(); ++number) {
+        const std::size_t first = lesson.first_with_number(number);
+        const lesson::CompiledStep& last = lesson.steps[lesson.last_with_number(number)];
+        history::Run run = lesson.episodes[last.episode].run();
+        text += fmt::format("{} {} {} {:x}\n", lesson.step(first).id, lesson.steps[first].start, last.end,
+                            sim::digest(run.at(last.end)));
     }
     return text;
 }

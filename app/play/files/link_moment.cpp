@@ -16,7 +16,7 @@ std::variant<LinkMoments::Moment, file::Problem> LinkMoments::moment_of(std::str
     auto result = open_link(link, assets_, languages_, {});
     if (const auto* problem = std::get_if<file::Problem>(&result))
         return file::Problem{"show", problem_line("", *problem)};
-    const auto& [parameters, path, opened] = std::get<OpenedShareLink>(result);
+    const auto& [parameters, path, opened, step_index] = std::get<OpenedShareLink>(result);
     if (!parameters.ignored.empty()) return problem_with_link("a step or a moment that exists");
 
     if (parameters.page.starts_with(kLinePrefix)) {
@@ -25,10 +25,13 @@ std::variant<LinkMoments::Moment, file::Problem> LinkMoments::moment_of(std::str
         const file::Scenario& run = example->scenario;
         return Moment{run.config, run.inputs, *run.now, *run.now};
     }
-    if (const auto* lesson = std::get_if<lesson::CompiledLesson>(&opened); lesson != nullptr && parameters.step) {
-        const lesson::CompiledStep& step = lesson->steps[static_cast<std::size_t>(*parameters.step - 1)];
+    if (const auto* lesson = std::get_if<lesson::CompiledLesson>(&opened); lesson != nullptr && step_index) {
+        const lesson::CompiledStep& step = lesson->steps[*step_index];
+        // A link that was made before a step was divided has the id of the first part, and means all parts.
+        const bool is_later_part = lesson->step(*step_index).has_same_number;
+        const std::size_t last = is_later_part ? *step_index : lesson->last_with_number(lesson->number_of(*step_index));
         const lesson::CompiledEpisode& episode = lesson->episodes[step.episode];
-        return Moment{episode.config, episode.inputs, step.start + 1, step.end};
+        return Moment{episode.config, episode.inputs, step.start + 1, lesson->steps[last].end};
     }
     if (const auto* run = std::get_if<file::Scenario>(&opened); run != nullptr && parameters.at) {
         if (*parameters.at < 0 || *parameters.at > kLatestMoment)

@@ -20,22 +20,24 @@ file::Problem link_problem(const ShareLink& link, const std::string& path, const
     return missing("lesson", link.lesson);
 }
 
-// Turns a step's id into its number, and clamps a number to the lesson's range. `lesson` may be null.
-void resolve_step(ShareLink& link, const lesson::CompiledLesson* lesson) {
-    if (!link.step && link.step_id.empty()) return;
-    const std::optional<std::uint64_t> number = std::exchange(link.step, std::nullopt);
-    const std::string id = std::exchange(link.step_id, {});
-    if (lesson != nullptr && !lesson->steps.empty()) {
-        if (number) {
-            link.step = std::clamp<std::uint64_t>(*number, 1, lesson->steps.size());
-        } else if (const auto index = lesson->find_step(id)) {
-            link.step = *index + 1;
-        }
+// Returns the index of the step that the link names, and rewrites the link as the program would name that step. A
+// number is clamped to the lesson's range. `lesson` may be null.
+std::optional<std::size_t> resolve_step(ShareLink& link, const lesson::CompiledLesson* lesson) {
+    if (!link.step && link.step_id.empty()) return std::nullopt;
+    std::optional<std::size_t> index;
+    if (lesson != nullptr && !lesson->steps.empty() && link.step) {
+        const std::uint64_t number = std::clamp<std::uint64_t>(*link.step, 1, lesson->last_number());
+        index = lesson->first_with_number(static_cast<std::size_t>(number));
+    } else if (lesson != nullptr && !link.step) {
+        index = lesson->find_step(link.step_id);
     }
-    const bool is_found = number ? link.step == number : link.step.has_value();
-    if (is_found) return;
+    const bool is_found = index && (!link.step || link.step == lesson->number_of(*index));
     const std::string key(link.task ? link.task->key.name : "beat");
-    link.ignored.push_back(key + '=' + (number ? std::to_string(*number) : id));
+    if (!is_found) link.ignored.push_back(key + '=' + (link.step ? std::to_string(*link.step) : link.step_id));
+    const ShareLink normalized = index ? link_to_lesson_step(*lesson, *index) : ShareLink{};
+    link.step = normalized.step;
+    link.step_id = normalized.step_id;
+    return index;
 }
 
 } // namespace
@@ -64,18 +66,19 @@ std::variant<OpenedShareLink, file::Problem> open_link(std::string_view text, co
     // A file of tasks is a lesson with a step for each task.
     if (link.task && link.task->id != kAllTasks) link.step_id = link.task->id;
     const auto* lesson = std::get_if<lesson::CompiledLesson>(&opened);
-    resolve_step(link, lesson);
-    if (link.task && link.step && link.run.empty()) {
+    std::optional<std::size_t> step = resolve_step(link, lesson);
+    if (link.task && step && link.run.empty()) {
         // The task is opened by itself, so that Back does not lead to the list of all tasks.
-        link.page = item_key(link.task->key.name, lesson->step(static_cast<std::size_t>(*link.step - 1)).id);
+        link.page = item_key(link.task->key.name, lesson->step(*step).id);
         link.step.reset();
+        step.reset();
     }
 
     if (!link.language.empty() && languages.find(link.language) == nullptr) {
         link.ignored.push_back("lang=" + link.language);
         link.language.clear();
     }
-    return OpenedShareLink{std::move(link), path, std::move(opened)};
+    return OpenedShareLink{std::move(link), path, std::move(opened), step};
 }
 
 } // namespace app

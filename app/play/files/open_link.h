@@ -13,6 +13,7 @@ struct OpenedShareLink {
     ShareLink link;
     std::string path; // the bundled file; empty if the link contains the run
     OpenedFile opened;
+    std::optional<std::size_t> step; // the index of the step that the link names
 };
 
 // Opens a share link: reads the run, lesson or scenario that it names. Options that cannot be honored, such as an

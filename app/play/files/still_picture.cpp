@@ -31,7 +31,8 @@ PictureSubject step_subject(const lesson::CompiledLesson& lesson, std::size_t st
     const lesson::CompiledStep& compiled_step = lesson.steps[step];
     history::Run run = lesson.episodes[compiled_step.episode].run();
     LessonFocus focus = focus_of(lesson, step, run.at(compiled_step.end));
-    return {.name = std::to_string(step + 1) + " · " + localized_text(lesson.chapter_of(step).title, language),
+    return {.name = std::to_string(lesson.number_of(step)) + " · " +
+                    localized_text(lesson.chapter_of(step).title, language),
             .run = std::move(run),
             .at = compiled_step.end,
             .focus = std::move(focus),
@@ -56,7 +57,7 @@ std::vector<render::Scene> picture_of(const PictureSubject& subject, const sim::
                                .show_timeline = subject.focus.timeline,
                                .refers_to_timeline = subject.focus.points_at(Panel::Timeline),
                                .has_symbols = subject.focus.has_symbols};
-    render::View focused = view_with_focus(view, subject.focus);
+    render::View focused = view_with_focus(view, subject.focus, style.language);
     focused.violation = subject.violation.get(subject.run.history(0), world, *view.catalog);
     focused.message_card = subject.message.update(subject.run, 0, world, subject.focus.message, *view.catalog);
     if (caption != nullptr) add_to_picture(*caption, texts, focused);

@@ -4,6 +4,7 @@
 #include <span>
 #include <utility>
 
+#include "app/framework/text/languages.h"
 #include "render/scene/format.h"
 
 namespace app {
@@ -45,6 +46,35 @@ std::vector<render::KeptLogs> kept_logs_of(const lesson::CompiledLesson& lesson,
     return pictures;
 }
 
+// Returns the notes as the first `step_count` steps leave them. Those that were named last are the current ones.
+std::vector<FocusedNote> notes_after(const lesson::CompiledLesson& lesson, std::size_t step_count) {
+    std::vector<FocusedNote> notes;
+    for (const lesson::Note& note : lesson.lesson.notes) {
+        FocusedNote& focused = notes.emplace_back(FocusedNote{note});
+        for (std::size_t i = 0; i < step_count; ++i) {
+            const std::vector<std::string>& named = lesson.step(i).notes;
+            if (!named.empty()) focused.is_current = std::ranges::count(named, note.id) > 0;
+            focused.is_visible |= focused.is_current;
+        }
+    }
+    return notes;
+}
+
+std::vector<render::LessonNote> localized_notes(const std::vector<FocusedNote>& notes, std::string_view language) {
+    std::vector<render::LessonNote> localized;
+    for (const auto& [note, is_visible, is_current] : notes) {
+        localized.push_back({.title = lesson::strip_markup(localized_text(note.title, language)),
+                             .reason = lesson::strip_markup(localized_text(note.reason, language)),
+                             .is_visible = is_visible,
+                             .is_current = is_current});
+        for (std::size_t source = 0; source < notes.size(); ++source) {
+            if (std::ranges::count(note.follows_from, notes[source].note.id) > 0)
+                localized.back().follows_from.push_back(source);
+        }
+    }
+    return localized;
+}
+
 LessonFocus visible_parts(const lesson::CompiledLesson& lesson, const lesson::CompiledStep& compiled) {
     const auto is_visible = [&](Panel panel) { return !compiled.hidden.contains(name_of(panel)); };
     LessonFocus focus;
@@ -81,9 +111,14 @@ LessonFocus visible_parts(const lesson::CompiledLesson& lesson, const lesson::Co
 std::optional<render::LessonStep> subject_of(const lesson::CompiledLesson& lesson, std::size_t step) {
     if (!lesson.step(step).dim_rest && !lesson.step(step).marks) return std::nullopt;
     const lesson::CompiledStep& compiled = lesson.steps[step];
-    // A step in which no time passes talks about the step before it, so it still shows what that one has changed.
-    const bool looks_back =
-        compiled.start == compiled.end && step > 0 && lesson.steps[step - 1].episode == compiled.episode;
+    // A step in which no time passes talks about the step before it, so it still shows what that one has changed. A
+    // series of such steps with one number all talk about the same step.
+    std::size_t source = step;
+    while (source > 0 && lesson.steps[source].start == compiled.end &&
+           lesson.steps[source - 1].episode == compiled.episode) {
+        --source;
+        if (!lesson.step(source + 1).has_same_number) break;
+    }
     const lesson::Marks& marks = compiled.marks;
     render::LessonStep subject{.nodes = compiled.subject_nodes,
                                .marks = {.votes = marks.votes,
@@ -92,7 +127,7 @@ std::optional<render::LessonStep> subject_of(const lesson::CompiledLesson& lesso
                                          .match_index = marks.match_index},
                                .start = compiled.start,
                                .end = compiled.end,
-                               .changes_since = (looks_back ? lesson.steps[step - 1].start : compiled.start) + 1};
+                               .changes_since = lesson.steps[source].start + 1};
     for (const raft::Command& command : compiled.subject_commands)
         subject.commands.push_back(render::short_command(command));
     return subject;
@@ -157,6 +192,8 @@ LessonFocus focus_of(const lesson::CompiledLesson& lesson, std::size_t step, con
     focus.dim_rest = content.dim_rest;
     focus.step = subject_of(lesson, step);
     focus.kept_logs = kept_logs_of(lesson, step, world.now >= lesson.steps[step].end);
+    focus.notes = notes_after(lesson, step + 1);
+    focus.is_about_notes = !content.notes.empty() && content.pointers.empty();
     // A step that asks for the table of logs wants an overview, so its camera does not apply.
     const raft::NodeSet camera = content.log_view ? raft::NodeSet{} : lesson.steps[step].camera;
     focus.camera = {.from = camera, .to = camera, .progress = 1};
@@ -173,6 +210,7 @@ LessonFocus question_focus_of(const lesson::CompiledLesson& lesson, std::size_t 
     add_logs(focus, lesson.step(step), world);
     focus.step = subject_of(lesson, step);
     focus.kept_logs = kept_logs_of(lesson, step, /*has_ended=*/false);
+    focus.notes = notes_after(lesson, step);
     return focus;
 }
 
@@ -190,15 +228,18 @@ LessonFocus focus_of(const LessonPlayer& lesson, const sim::World& world) {
     add_logs(focus, lesson.content(), world);
     focus.step = subject_of(lesson.lesson(), lesson.step());
     focus.kept_logs = kept_logs_of(lesson.lesson(), lesson.step(), /*has_ended=*/false);
+    focus.notes = notes_after(lesson.lesson(), lesson.step());
     return focus;
 }
 
-render::View view_with_focus(render::View view, const LessonFocus& focus) {
+render::View view_with_focus(render::View view, const LessonFocus& focus, std::string_view language) {
     view.visible = focus.layers;
     view.highlighted = focus.pointed_spots;
     view.dim_rest = focus.dim_rest;
     view.step = focus.step;
     view.kept_logs = focus.kept_logs;
+    view.notes = localized_notes(focus.notes, language);
+    view.is_about_notes = focus.is_about_notes;
     view.camera = focus.camera;
     return view;
 }

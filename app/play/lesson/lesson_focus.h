@@ -16,6 +16,13 @@
 
 namespace app {
 
+// A note of the lesson, in all its languages; see render::LessonNote.
+struct FocusedNote {
+    lesson::Note note;
+    bool is_visible = false;
+    bool is_current = false;
+};
+
 // Which parts of the stage and of the window a lesson shows, and what it points at.
 struct LessonFocus {
     render::VisibleParts layers = {.log_table = true};
@@ -23,9 +30,11 @@ struct LessonFocus {
     bool dim_rest = false;
     std::optional<render::LessonStep> step;
     std::vector<render::KeptLogs> kept_logs;
-    sim::MessageId message = 0; // whose card is open; 0: none
-    bool has_symbols = false;   // in the text
-    render::Camera camera;      // the target that the camera moves to
+    std::vector<FocusedNote> notes;
+    bool is_about_notes = false; // the step names notes, and points at nothing else
+    sim::MessageId message = 0;  // whose card is open; 0: none
+    bool has_symbols = false;    // in the text
+    render::Camera camera;       // the target that the camera moves to
 
     // The parts of the window around the stage.
     bool timeline = true;
@@ -51,8 +60,8 @@ LessonFocus question_focus_of(const lesson::CompiledLesson& lesson, std::size_t 
 // Returns the current focus. While a question is open, it points at the choices and not at the answer.
 LessonFocus focus_of(const LessonPlayer& lesson, const sim::World& world);
 
-// Returns the view with the layers, pointers and camera of the focus.
-render::View view_with_focus(render::View view, const LessonFocus& focus);
+// Returns the view with the layers, pointers, notes and camera of the focus. `language` is a code.
+render::View view_with_focus(render::View view, const LessonFocus& focus, std::string_view language);
 
 // Returns the choice that this item on the stage represents, if any.
 std::optional<std::size_t> choice_at(const lesson::Question& question, const render::Target& target);

@@ -60,7 +60,7 @@ std::string picture_of(const history::Run& run, const sim::World& world, const L
     view.violation = violation_marks(run.history(0), world, catalog);
     MessageData message;
     view.message_card = message.update(run, 0, world, focus.message, catalog);
-    const std::array scenes{render::stage_scene(world, view_with_focus(view, focus), kPictureRect)};
+    const std::array scenes{render::stage_scene(world, view_with_focus(view, focus, language.code), kPictureRect)};
     return render::to_svg(scenes, kPictureRect, view.theme->background);
 }
 

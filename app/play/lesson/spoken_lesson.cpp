@@ -49,6 +49,12 @@ std::string spoken_lesson(const LessonPlayer& lesson, const sim::World& world, c
     std::string text;
     for (const CardParagraph& paragraph : body.paragraphs)
         append_spoken_line(text, lesson::strip_markup(paragraph.text));
+    if (!lesson.is_asking() && !lesson.expects_answer()) {
+        for (const lesson::Note* note : lesson::notes_of(lesson.lesson().lesson, lesson.content())) {
+            append_spoken_line(text, lesson::strip_markup(localized_text(note->title, languages.first)));
+            append_spoken_line(text, lesson::strip_markup(localized_text(note->reason, languages.first)));
+        }
+    }
     if (lesson.is_asking()) append_spoken_line(text, spoken_lesson_choices(lesson, body.choices, world, catalog));
     append_spoken_line(text, spoken_lesson_logs(lesson, world, catalog));
     if (lesson.is_last_step() && lesson.phase() == LessonPlayer::Phase::Finished)

@@ -9,6 +9,7 @@
 #include "app/play/code/program_text.h"
 #include "app/play/text/caption_text.h"
 #include "raft/history/decision.h"
+#include "raft/lesson/texts.h"
 #include "raft/sim/capabilities.h"
 
 namespace app {

@@ -27,6 +27,22 @@ sim::Position position_of_step(const LectureStep& step) {
     return {at, static_cast<std::uint32_t>(std::min<std::uint64_t>(step_number({step[1]}), sim::kAllActions))};
 }
 
+// The step of a lesson is its number. If earlier steps have the same number, a second word counts them.
+LectureStep step_of_lesson(const lesson::CompiledLesson& lesson, std::size_t index) {
+    const std::size_t number = lesson.number_of(index);
+    LectureStep step{std::to_string(number)};
+    if (lesson.step(index).has_same_number) step.push_back(std::to_string(index - lesson.first_with_number(number)));
+    return step;
+}
+
+// The number must not be 0.
+std::size_t index_of_lesson_step(const lesson::CompiledLesson& lesson, const LectureStep& step) {
+    const auto number = static_cast<std::size_t>(std::min<std::uint64_t>(step_number(step), lesson.last_number()));
+    const std::size_t first = lesson.first_with_number(number);
+    const std::uint64_t offset = step.size() > 1 ? step_number({step[1]}) : 0;
+    return first + static_cast<std::size_t>(std::min<std::uint64_t>(offset, lesson.last_with_number(number) - first));
+}
+
 void drop_farewell(lesson::CompiledLesson& compiled, std::string_view chapter_id) {
     std::vector<lesson::Chapter>& chapters = compiled.lesson.chapters;
     if (chapters.size() < 2 || chapters.back().id != chapter_id) return;
@@ -148,7 +164,7 @@ void RunScreen::begin_at(const LectureStep& step) {
     } else if (step_number(step) == 0) {
         handle(LessonAction(GoToStep{0}));
     } else {
-        document_.skip_to_step(static_cast<std::size_t>(step_number(step) - 1), step.back() == kAskingWord);
+        document_.skip_to_step(index_of_lesson_step(lesson()->lesson(), step), step.back() == kAskingWord);
     }
 }
 
@@ -161,10 +177,9 @@ void RunScreen::begin_at_end() {
     if (session.settled() && session.now() > end_in_lecture()) handle(SessionAction(StepToStop{.forward = false}));
 }
 
-// A lesson counts its steps from 1.
 LectureStep RunScreen::current_step() const {
     if (lesson() == nullptr) return step_of_position(paused_at_);
-    LectureStep step{std::to_string(lesson()->step() + 1)};
+    LectureStep step = step_of_lesson(lesson()->lesson(), lesson()->step());
     if (lesson()->phase() == LessonPlayer::Phase::Asking) step.emplace_back(kAskingWord);
     return step;
 }

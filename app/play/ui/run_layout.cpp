@@ -346,7 +346,7 @@ void LayoutBuilder::place_stage(const render::Rect& rect, ImVec2 log_panel_size,
                   reserved_notice_height(style_, content_), notice_margin(style_, content_, layout_.notice, rect)});
     const ImVec2 size{rect.width, std::max(1.0F, rect.height - plan.controls.height - plan.caption.height)};
     plan.stage = plan_stage(style_, content_, layout_.focus, {size, top_margin, log_panel_size, violation_height});
-    if (!plan.stage.areas.card_replaces_ring()) {
+    if (plan.stage.areas.has_ring()) {
         const render::View view = view_for_layout(style_, content_, layout_.focus);
         plan.corner_button = plan_corner_button(
             style_, content_, render::ring_layout(content_.world, view, plan.stage.areas, caches_.node_positions));

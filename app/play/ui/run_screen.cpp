@@ -135,7 +135,8 @@ bool RunScreen::is_unchanged() const {
 // Returns nullopt unless a lesson or counterexample is open that comes with the program.
 std::optional<ShareLink> RunScreen::link_to_step() const {
     if (lesson() == nullptr || item_ == nullptr || item_->id == item_->path) return std::nullopt;
-    ShareLink link{.step = lesson()->step() + 1, .language = settings().language};
+    ShareLink link = link_to_lesson_step(lesson()->lesson(), lesson()->step());
+    link.language = settings().language;
     if (item_->kind == kLessonKind) {
         link.lesson = item_->id;
     } else {
@@ -552,7 +553,7 @@ void RunScreen::handle(const CreateSituation& action) {
 }
 
 void RunScreen::handle(const LessonAction& action) {
-    last_lesson_ = {document_.origin().file, lesson()->step()};
+    last_lesson_ = {document_.origin().file, lesson()->step(), lesson()->content().id};
     if (!std::holds_alternative<TakeOver>(action)) clear_view_for_step();
     if (overlays_.notice && overlays_.notice->about<LessonResumed>() != nullptr)
         overlays_.notice.reset(); // it referred to the previous step
@@ -577,7 +578,7 @@ void RunScreen::handle_after_lesson(const LessonAction& action, Actions& consequ
     if (!std::holds_alternative<LessonBack>(action)) return;
     if (last_lesson_.file.empty()) return show_notice(overlays_, {.key = "keys.why_lesson", .values = {}});
     if (is_detour() && item_ != nullptr) {
-        consequences = {OpenDetour{{}, item_->key() + "&beat=" + std::to_string(last_lesson_.step + 1)}};
+        consequences = {OpenDetour{{}, item_->key() + "&beat=" + last_lesson_.step_id}};
     } else {
         consequences = {OpenLesson{last_lesson_.file, {}}, GoToStep{last_lesson_.step}};
     }
@@ -590,7 +591,9 @@ void RunScreen::save_progress() {
     const std::size_t step = lesson()->step();
     const bool goes_on = detour_step_ == lessons.resume_step(name, lesson()->lesson()) && step == *detour_step_ + 1;
     detour_step_ = is_detour() && !goes_on ? std::optional(step) : std::nullopt;
-    if (!is_detour()) lessons.save_progress(name, lesson()->lesson(), step);
+    if (is_detour()) return;
+    lessons.save_progress(name, lesson()->lesson(), step);
+    if (item_ != nullptr) workspace().course.record_revision(*item_, lesson()->lesson(), step);
 }
 
 } // namespace app

@@ -122,6 +122,7 @@ class RunScreen final : public Screen, public ShowsRun, public Animated, public 
     struct {
         std::string file; // may be empty
         std::size_t step = 0;
+        std::string step_id;
     } last_lesson_; // where the user left the lesson to explore its cluster
     FrameMemory memory_;
     PanelDataCache data_cache_;

@@ -13,10 +13,12 @@
 #include "app/framework/ui/widgets.h"
 #include "app/play/lesson/lesson_focus.h"
 #include "app/play/session/run_actions.h"
+#include "app/practice/essays.h"
 #include "app/practice/quiz_table.h"
 #include "app/practice/quiz_text.h"
 #include "app/practice/spoken_quiz.h"
 #include "app/practice/ui/quiz_widgets.h"
+#include "raft/core/join.h"
 
 namespace app {
 namespace {
@@ -72,13 +74,39 @@ std::string ExamScreen::missing_answers_text(const render::Catalog& catalog) con
     return catalog.fill("practice_exam.missing", {{"number", std::to_string(questions_.size() - answered_count())}});
 }
 
-Score ExamScreen::score() const {
-    return {static_cast<std::size_t>(std::ranges::count_if(reviews_, &ExamReview::is_right)), questions_.size()};
-}
-
 std::string ExamScreen::total_text(const render::Catalog& catalog) const {
     return catalog.fill(is_finished() ? "practice_exam.passed" : "practice_exam.not_passed",
-                        {{"score", right_answers_text(score().right, score().asked, catalog)}});
+                        {{"score", right_answers_text(result_.total.right, result_.total.asked, catalog)}});
+}
+
+// Returns the ideas of the result: first those with a mistake, and otherwise in the order of the course.
+std::vector<std::string> ExamScreen::asked_ideas() const {
+    std::vector<std::string> ideas = item()->needs;
+    std::erase_if(ideas, [&](const std::string& idea) { return !result_.by_idea.contains(idea); });
+    for (const auto& [idea, score] : result_.by_idea) {
+        if (std::ranges::count(ideas, idea) == 0) ideas.push_back(idea);
+    }
+    std::stable_partition(ideas.begin(), ideas.end(),
+                          [&](const std::string& idea) { return result_.has_mistake_in(idea); });
+    return ideas;
+}
+
+// Says what it takes to pass, and which ideas the student should revise.
+std::string ExamScreen::advice_text(const render::Catalog& catalog) const {
+    constexpr std::size_t kMaxNamedIdeas = 5;
+    std::string text =
+        catalog.fill("practice_exam.pass_mark", {{"number", std::to_string(pass_mark(questions_.size()))}});
+    for (const std::string& idea : result_.failed_key_ideas)
+        append_sentence(text, catalog.get("practice_exam.key_idea." + idea), catalog);
+    std::vector<std::string> names;
+    for (const std::string& idea : asked_ideas()) {
+        if (result_.has_mistake_in(idea)) names.emplace_back(catalog.get("idea." + idea));
+    }
+    std::string last(catalog.get(names.empty() ? "practice_exam.all_right" : "practice_exam.revise_many"));
+    if (!names.empty() && names.size() <= kMaxNamedIdeas)
+        last = catalog.fill("practice_exam.revise", {{"ideas", raft::join(names, " · ")}});
+    append_sentence(text, last, catalog);
+    return text;
 }
 
 std::string ExamScreen::spoken_text() const {
@@ -88,7 +116,7 @@ std::string ExamScreen::spoken_text() const {
                spoken_exam_question(*question, current_try().answer_to(question->id), language);
     }
     if (questions_.empty() || offers_new_try_) return spoken_exam_introduction(language.catalog);
-    if (has_result()) return total_text(language.catalog);
+    if (has_result()) return total_text(language.catalog) + ". " + lesson::strip_markup(advice_text(language.catalog));
     return asks_to_finish_ ? missing_answers_text(language.catalog) : answered_text(language.catalog);
 }
 
@@ -108,10 +136,7 @@ void ExamScreen::follow_try() {
     if (!exam.is_finished || !reviews_.empty()) return;
     for (const ExamQuestion& question : questions_)
         reviews_.push_back(review_exam_answer(question, exam.answer_to(question.id), workspace().languages));
-    ExamTry scored = exam;
-    scored.score = score();
-    practice_state(workspace()).progress.set_exam(std::move(scored));
-    save_practice_progress(workspace());
+    result_ = mark_exam(questions_, exam);
 }
 
 void ExamScreen::save(ExamTry changed) {
@@ -120,9 +145,22 @@ void ExamScreen::save(ExamTry changed) {
     follow_try();
 }
 
+void ExamScreen::finish_try() {
+    ExamTry changed = current_try();
+    changed.is_finished = true;
+    changed.score = mark_exam(questions_, changed).total;
+    save(std::move(changed));
+    std::set<std::string> missed;
+    for (const auto& [idea, score] : result_.by_idea) {
+        if (result_.has_mistake_in(idea)) missed.insert(idea);
+    }
+    workspace().lessons.save_ideas_to_revise(std::move(missed));
+}
+
 bool ExamScreen::handle(const Action& action, Actions& consequences) {
     if (action.is<BeginTry>()) {
         save(next_try(current_try()));
+        workspace().lessons.save_ideas_to_revise({});
     } else if (const auto* given = action.get_if<AnswerExamQuestion>()) {
         ExamTry changed = current_try();
         if (const ExamQuestion* question = shown_question()) changed.answers[question->id] = given->answer;
@@ -134,9 +172,7 @@ bool ExamScreen::handle(const Action& action, Actions& consequences) {
         if (page_ > 0) --page_;
         asks_to_finish_ = false;
     } else if (action.is<FinishTry>()) {
-        ExamTry changed = current_try();
-        changed.is_finished = true;
-        save(std::move(changed));
+        finish_try();
     } else if (const auto* watch = action.get_if<WatchExamAnswer>()) {
         consequences.emplace_back(
             WatchLesson{answer_lesson(questions_[watch->question], reviews_[watch->question], workspace().languages)});
@@ -281,20 +317,9 @@ void ExamScreen::draw_overview(const PageContext& context) {
 void ExamScreen::draw_scores(const PageContext& context) const {
     const Style& style = context.style;
     const Course& course = workspace().course;
-    std::vector<std::string> ideas = item()->needs; // in the order in which the course lists them
-    std::map<std::string, Score> scores;
-    for (std::size_t index = 0; index < questions_.size(); ++index) {
-        const std::string& idea = questions_[index].idea;
-        if (std::ranges::count(ideas, idea) == 0) ideas.push_back(idea);
-        ++scores[idea].asked;
-        if (reviews_[index].is_right) ++scores[idea].right;
-    }
-    const auto has_mistake = [&](const std::string& idea) { return scores[idea].right < scores[idea].asked; };
-    std::stable_partition(ideas.begin(), ideas.end(), has_mistake);
     section_heading(style, style.text("practice_exam.by_idea"), style.text("practice_exam.row_opens_lesson"));
-    for (const std::string& idea : ideas) {
-        const Score score = scores[idea];
-        if (score.asked == 0) continue;
+    for (const std::string& idea : asked_ideas()) {
+        const Score score = result_.by_idea.at(idea);
         const bool is_pressed =
             list_row(style, {.id = "idea_" + idea,
                              .text = std::string(style.text("idea." + idea)),
@@ -308,7 +333,6 @@ void ExamScreen::draw_scores(const PageContext& context) const {
 void ExamScreen::draw_review(const PageContext& context, std::size_t index) {
     const Style& style = context.style;
     const ExamQuestion& question = questions_[index];
-    const Course& course = workspace().course;
     ImGui::PushID(question.id.c_str());
     ImGui::Dummy({0, style.em});
     ImGui::Separator();
@@ -328,25 +352,23 @@ void ExamScreen::draw_review(const PageContext& context, std::size_t index) {
     const bool has_run = has_answer_lesson(question, reviews_[index]);
     if (has_run && list_row(style, {"show_" + number, std::string(style.text("quiz.show")), "▸"}))
         context.actions.emplace_back(WatchExamAnswer{{}, index});
-    if (const CourseItem* lesson = course.lesson_about(question.idea)) {
-        const std::string text =
-            style.catalog.fill("practice_exam.lesson", {{"title", course.title(*lesson, workspace().language())}});
-        if (list_row(style, {"lesson_" + number, text, "▸"}))
-            context.actions.push_back(course.action_to_review(*lesson, question.idea));
-    }
+    lesson_row(style, workspace(), "lesson_" + number, question.idea, context.actions);
     ImGui::PopID();
 }
 
 void ExamScreen::draw_result(const PageContext& context) {
     const Style& style = context.style;
     title_text(style, total_text(style.catalog));
-    const bool is_perfect = std::ranges::all_of(reviews_, &ExamReview::is_right);
-    std::string remark =
-        style.catalog.fill("practice_exam.pass_mark", {{"number", std::to_string(pass_mark(questions_.size()))}});
-    append_sentence(remark, style.text(is_perfect ? "practice_exam.all_right" : "practice_exam.wrong_below"),
-                    style.catalog);
-    prose(style, remark, style.theme.muted_text);
-    if (page_button(context, {.key = "practice_exam.again", .begins_row = true})) offers_new_try_ = true;
+    prose(style, advice_text(style.catalog), style.theme.text);
+    const Course& course = workspace().course;
+    const CourseItem* lesson = course.lesson_to_revise();
+    if (lesson != nullptr) {
+        action_button(context, {.key = "practice_exam.continue", .is_primary = true, .begins_row = true},
+                      course.action_to_review(*lesson, course.idea_to_revise(*lesson)));
+    }
+    if (page_button(context, {.key = "practice_exam.again", .begins_row = lesson == nullptr})) offers_new_try_ = true;
+    if (const CourseItem* essays = course.find(item_key(kEssayKind, kEssayId)))
+        action_button(context, {"essay.title"}, course.action_to_open(*essays));
     draw_scores(context);
     ImGui::Spacing();
     checkbox(style, style.imgui_label("practice_exam.show_right", "show_right").c_str(), &shows_right_answers_);

@@ -17,7 +17,7 @@ class ExamScreen final : public PageScreen, public PlaysItem {
     std::string spoken_text() const override;
     const CourseItem* item() const override { return workspace().course.exam(); }
     // Only a passed exam counts as done.
-    bool is_finished() const override { return has_result() && score().right >= pass_mark(score().asked); }
+    bool is_finished() const override { return has_result() && result_.is_passed(); }
     void enter() override { follow_try(); }
     std::optional<StorageWarning> storage_warning() const override { return StorageWarning{"storage.progress"}; }
 
@@ -32,14 +32,16 @@ class ExamScreen final : public PageScreen, public PlaysItem {
 
     const ExamTry& current_try() const { return practice_state(workspace()).progress.exam(); }
     bool has_result() const { return !questions_.empty() && current_try().is_finished; }
-    Score score() const;
     bool is_answered(const ExamQuestion& question) const;
     std::size_t first_open_page() const;
     std::size_t answered_count() const;
     std::string answered_text(const render::Catalog& catalog) const;
     std::string missing_answers_text(const render::Catalog& catalog) const;
     std::string total_text(const render::Catalog& catalog) const;
+    std::vector<std::string> asked_ideas() const;
+    std::string advice_text(const render::Catalog& catalog) const;
     void save(ExamTry changed);
+    void finish_try();
     void follow_try();
 
     void draw_introduction(const PageContext& context);
@@ -58,6 +60,7 @@ class ExamScreen final : public PageScreen, public PlaysItem {
     std::uint32_t try_number_ = 0; // the try that `questions_` belongs to
     std::vector<ExamQuestion> questions_;
     std::vector<ExamReview> reviews_; // one for each question, once the try is finished
+    ExamResult result_;               // likewise
     std::size_t page_ = 0;            // the index of a question; the overview follows the last one
     bool shows_right_answers_ = false;
     bool asks_to_finish_ = false; // Finish was pressed while answers are missing

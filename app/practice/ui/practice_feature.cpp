@@ -1,4 +1,4 @@
-// What Practice offers to the program: challenges, drills, the set-up screen and the practice exam.
+// What Practice offers to the program: challenges, drills, the set-up screen, the practice exam and essay questions.
 #include <algorithm>
 
 #include "app/framework/feature.h"
@@ -8,6 +8,7 @@
 #include "app/practice/model_answer.h"
 #include "app/practice/practice_text.h"
 #include "app/practice/ui/challenge_screen.h"
+#include "app/practice/ui/essay_screen.h"
 #include "app/practice/ui/exam_screen.h"
 #include "app/practice/ui/lecture_question_screen.h"
 #include "app/practice/ui/practice_screen.h"
@@ -24,6 +25,7 @@ struct OpenQuestionKind : ScreenAction {
     lesson::QuestionKind kind{};
 };
 struct OpenExam : ScreenAction {};
+struct OpenEssays : ScreenAction {};
 
 // The seed is fixed, so that the class gets the questions that the lecturer has rehearsed.
 constexpr std::uint32_t kLectureSeed = 1;
@@ -179,6 +181,47 @@ class ExamItemKind final : public ItemKind {
     const ExamTry& exam() const { return practice_state(workspace()).progress.exam(); }
 };
 
+class EssayItemKind final : public ItemKind {
+  public:
+    using ItemKind::ItemKind;
+    std::string_view name() const override { return kEssayKind; }
+    bool exists(const CourseItem& item) const override { return item.id == kEssayId; }
+
+    std::string title(const CourseItem& /*item*/, const Language& language) const override {
+        return std::string(language.catalog.get("essay.title"));
+    }
+
+    std::string about(const CourseItem& /*item*/, const Language& language) const override {
+        return std::string(language.catalog.get("essay.title.about"));
+    }
+
+    Action action_to_open(const CourseItem& /*item*/, std::optional<std::size_t> /*chapter*/) const override {
+        return OpenEssays{};
+    }
+
+    ScreenOrProblem lecture_screen(const CourseItem& /*item*/) const override {
+        return std::make_shared<EssayScreen>(workspace(), /*is_for_lecture=*/true);
+    }
+
+    bool is_begun(const CourseItem& /*item*/) const override {
+        const Work& work = practice_state(workspace()).progress.find(std::string(kEssayWork));
+        return !work.answers.empty() || !work.finished.empty();
+    }
+};
+
+// The cards show stored scores, which earlier versions did not write. The next save stores those that are added here.
+void add_missing_scores(const Workspace& workspace) {
+    PracticeState& state = practice_state(workspace);
+    state.challenges->add_missing_scores();
+    state.question_kinds->add_missing_scores();
+    ExamTry exam = state.progress.exam();
+    if (!exam.is_finished || exam.score.asked > 0) return;
+    const auto source = load_exam_source(workspace.assets);
+    if (!std::holds_alternative<ExamSource>(source)) return; // opening the exam reports the problem
+    exam.score = mark_exam(exam_questions(std::get<ExamSource>(source), exam), exam).total;
+    state.progress.set_exam(std::move(exam));
+}
+
 // If the challenges cannot be read, the program runs without them and says why.
 std::optional<Notice> set_up_practice(const Workspace& workspace) {
     LoadedAssignment loaded = load_challenges(workspace.assets);
@@ -187,6 +230,7 @@ std::optional<Notice> set_up_practice(const Workspace& workspace) {
         return error_notice("error.open", problem_line("", *problem));
     }
     workspace.shared.emplace<PracticeState>(workspace, std::get<practice::Assignment>(std::move(loaded)));
+    add_missing_scores(workspace);
     return std::nullopt;
 }
 
@@ -218,6 +262,8 @@ bool apply_practice_action(const Workspace& workspace, const Screen* /*top*/, co
         consequences.emplace_back(PushScreen{std::make_shared<SetupScreen>(workspace, std::move(editor))});
     } else if (action.is<OpenExam>()) {
         consequences.push_back(open_exam(workspace));
+    } else if (action.is<OpenEssays>()) {
+        consequences.emplace_back(PushScreen{std::make_shared<EssayScreen>(workspace, /*is_for_lecture=*/false)});
     } else {
         return false;
     }
@@ -231,9 +277,9 @@ Feature practice_feature() {
         .set_up = set_up_practice,
         .places = {{"practice", make_screen<PracticeScreen>}},
         .item_kinds = {make_item_kind<ChallengeItemKind>, make_item_kind<QuestionItemKind>,
-                       make_item_kind<ExamItemKind>},
+                       make_item_kind<ExamItemKind>, make_item_kind<EssayItemKind>},
         .commands = {{"exam.title", OpenSetup{}}},
-        .link_keys = {{kChallengeKind, challenges_path}, {kQuestionKind}, {kExamKind}},
+        .link_keys = {{kChallengeKind, challenges_path}, {kQuestionKind}, {kExamKind}, {kEssayKind}},
         .file_types = {.from_lesson = open_shipped_challenges},
         .apply = apply_practice_action,
     };

@@ -19,6 +19,7 @@ std::string QuestionScreen::spoken_text() const {
     const render::Catalog& catalog = workspace().language().catalog;
     std::string text = view_.spoken_text(player_, workspace().language());
     if (player_.is_homework()) return text;
+    if (!player_.idea_to_revise().empty()) append_spoken_line(text, catalog.get("quiz.same_error"));
     if (!player_.is_final()) {
         // The checklist is announced as such, because its numbers would otherwise sound like further choices.
         const std::vector<std::string> checks = quiz_checklist(player_.quiz(), catalog);
@@ -78,6 +79,10 @@ void QuestionScreen::draw_ending(const PageContext& context) const {
         if (workspace().storage.is_failing()) key = "quiz.not_stored";
         prose(style, style.text(key), style.theme.muted_text, kSmall);
         return;
+    }
+    if (!player_.idea_to_revise().empty()) {
+        prose(style, style.text("quiz.same_error"), style.theme.text);
+        lesson_row(style, workspace(), "drill_lesson", player_.idea_to_revise(), context.actions);
     }
     if (*player_.given() != player_.quiz().correct || player_.precedes_new_round())
         prose(style, style.text("quiz.comes_back"), style.theme.muted_text, kSmall);

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "app/framework/course.h"
 #include "app/framework/ui/page_widgets.h"
 #include "app/framework/ui/widgets.h"
 #include "app/practice/quiz_table.h"
@@ -152,6 +153,16 @@ void draw_answer_review(const Style& style, const AnswerReview& review) {
     tinted_box(style, color, [&] { prose(style, review.verdict, color); });
     prose(style, review.reason, style.theme.text);
     prose(style, review.details, style.theme.muted_text, kSmall);
+}
+
+void lesson_row(const Style& style, const Workspace& workspace, const std::string& id, std::string_view idea,
+                Actions& actions) {
+    const Course& course = workspace.course;
+    const CourseItem* lesson = course.lesson_about(idea);
+    if (lesson == nullptr) return;
+    const std::string text =
+        style.catalog.fill("practice_exam.lesson", {{"title", course.title(*lesson, workspace.language())}});
+    if (list_row(style, {id, text, "▸"})) actions.push_back(course.action_to_review(*lesson, idea));
 }
 
 render::Color outcome_color(const render::Theme& theme, TaskOutcome outcome) {

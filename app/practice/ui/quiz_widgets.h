@@ -1,7 +1,9 @@
 // The parts of a generated question that its page, the exam and the reviews share.
 #pragma once
 
+#include "app/framework/action.h"
 #include "app/framework/ui/style.h"
+#include "app/framework/workspace.h"
 #include "app/practice/answer_review.h"
 #include "render/logs/term_table.h"
 
@@ -31,6 +33,10 @@ std::optional<std::string> quiz_choices(const Style& style, const practice::Quiz
 // For a review: the logs, the facts and the question, one below the other.
 void draw_asked_quiz(const Style& style, const practice::Quiz& quiz);
 void draw_answer_review(const Style& style, const AnswerReview& review);
+
+// Draws a row that opens the lesson about the idea, if the course has one.
+void lesson_row(const Style& style, const Workspace& workspace, const std::string& id, std::string_view idea,
+                Actions& actions);
 
 render::Color outcome_color(const render::Theme& theme, TaskOutcome outcome);
 

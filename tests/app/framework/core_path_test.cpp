@@ -5,6 +5,7 @@
 #include "app/pages/recap.h"
 #include "app/practice/drill.h"
 #include "app/practice/quiz_text.h"
+#include "raft/lesson/print.h"
 #include "tests/app/practice/practice_helpers.h"
 
 namespace app_tests {
@@ -91,7 +92,7 @@ double minutes_of_open_item(Interface& ui) {
     return minutes;
 }
 
-TEST(CorePath, its_minutes_follow_from_words_and_questions_and_reach_the_exam_within_three_hours) {
+TEST(CorePath, its_minutes_follow_from_words_and_questions_and_reach_the_exam_in_the_promised_time) {
     const TempFolder folder;
     practice_helpers::store_exam_try(folder, 1);
     Interface ui({.folder = folder.path(), .page = "place=learn"});
@@ -108,7 +109,105 @@ TEST(CorePath, its_minutes_follow_from_words_and_questions_and_reach_the_exam_wi
         EXPECT_LE(item->minutes, estimate * 1.1 + 1.5) << item->key();
         if (item->is_core) minutes += item->minutes;
     }
-    EXPECT_THAT(minutes, testing::AllOf(testing::Gt(150), testing::Le(180)));
+    EXPECT_THAT(std::string(ui.program().catalog().get("topic.core.about")),
+                testing::HasSubstr("three and a half hours"));
+    EXPECT_THAT(minutes, testing::AllOf(testing::Gt(180), testing::Le(210)));
+}
+
+// A text of the path, in the order in which the student reads them.
+struct PathText {
+    std::string location;
+    std::string text;
+    bool can_define = false; // it is the text of a step that is not the feedback to a question
+};
+
+std::vector<PathText> texts_of_path(const app::Course& course) {
+    const render::Catalog& catalog = languages().get("en").catalog;
+    std::vector<PathText> texts;
+    for (const app::CourseItem* item : course.core_path().items()) {
+        for (const practice::Quiz& quiz : app::first_drill_round(drilled_cases(*item), 1)) {
+            for (const std::string& fact : app::quiz_facts(quiz, catalog))
+                texts.push_back({item->key(), fact});
+            texts.push_back({item->key(), app::quiz_question(quiz, catalog)});
+            texts.push_back({item->key(), app::quiz_reason(quiz, catalog) + ' ' + app::quiz_details(quiz, catalog)});
+        }
+        if (item->kind != app::kLessonKind) continue;
+        const lesson::CompiledLesson played = shipped_lesson(item->id);
+        for (std::size_t i = 0; i < played.steps.size(); ++i) {
+            const lesson::Step& step = played.step(i);
+            const std::string location = item->key() + "&beat=" + step.id;
+            const std::vector<lesson::Answer> answers = lesson::answers_at(played, i);
+            if (step.question) texts.push_back({location, std::string(step.question->text.in("en"))});
+            texts.push_back({location, std::string(step.text.in("en")), answers.empty()});
+            for (const lesson::Answer& answer : answers)
+                texts.push_back({location, std::string(played.step(answer.asked_at).question->explanation.in("en"))});
+        }
+    }
+    return texts;
+}
+
+TEST(CorePath, first_uses_each_term_in_bold_in_a_step_that_is_not_the_feedback_to_a_question) {
+    Interface ui({.page = "place=learn"});
+    const std::vector<PathText> texts = texts_of_path(ui.program().course());
+    for (const std::string term : {"majority",
+                                   "quorum",
+                                   "RPC",
+                                   "split brain",
+                                   "heartbeat",
+                                   "partition",
+                                   "currentTerm",
+                                   "votedFor",
+                                   "lastLogIndex",
+                                   "prevLogIndex",
+                                   "nextIndex",
+                                   "matchIndex",
+                                   "commitIndex",
+                                   "leaderCommit",
+                                   "lastApplied",
+                                   "conflict",
+                                   "consistency check",
+                                   "state machine",
+                                   "election restriction",
+                                   "snapshot",
+                                   "InstallSnapshot",
+                                   "volatile",
+                                   "configuration",
+                                   "no-op",
+                                   "session",
+                                   "linearizab",
+                                   "Byzantine",
+                                   "Paxos",
+                                   "CAP"}) {
+        const auto uses_term = [&](const PathText& text) { return text.text.find(term) != std::string::npos; };
+        const auto first = std::ranges::find_if(texts, uses_term);
+        ASSERT_NE(first, texts.end()) << term;
+        const auto is_bold_term = [&](const lesson::Span& span) {
+            return span.bold && span.text.find(term) != std::string_view::npos;
+        };
+        EXPECT_TRUE(first->can_define && std::ranges::any_of(lesson::spans(first->text), is_bold_term))
+            << term << " in " << first->location << ": " << first->text;
+    }
+}
+
+TEST(CorePath, its_newest_lessons_have_steps_as_short_as_those_of_the_walkthrough) {
+    for (const char* name :
+         {"state-machines", "possible-logs", "five-properties", "what-raft-tolerates", "reads-in-brief", "why-raft"}) {
+        const lesson::CompiledLesson played = shipped_lesson(name);
+        std::size_t total = 0;
+        for (std::size_t i = 0; i < played.steps.size(); ++i) {
+            const auto words = static_cast<std::size_t>(std::ranges::count(played.step(i).text.in("en"), ' ')) + 1;
+            EXPECT_LE(words, 30U) << name << ' ' << played.step(i).id;
+            total += words;
+        }
+        EXPECT_LE(total, 23 * played.steps.size()) << name;
+    }
+}
+
+TEST(CorePath, drills_the_comparison_of_logs_right_after_its_lesson) {
+    Interface ui({.page = "place=learn"});
+    const app::Course& course = ui.program().course();
+    EXPECT_THAT(drilled_cases(*course.after(course.find("lesson=vote-refused"))),
+                testing::IsSupersetOf({"vote-length", "vote-last-term"}));
 }
 
 TEST(CorePath, never_has_three_lessons_or_three_tasks_in_a_row) {
@@ -147,7 +246,8 @@ TEST(CorePath, the_recap_comes_just_before_the_exam_and_can_be_saved_for_printin
     Interface ui({.page = "recap=core"});
     practice_helpers::save_as(ui, "recap.print", ui.folder() / "recap.html");
     const auto html = std::get<std::string>(app::read_text_file((ui.folder() / "recap.html").string()));
-    for (const char* subject : {"2f + 1", "Byzantine", "last included index", "State Machine Safety", "still leads"})
+    for (const char* subject : {"2f + 1", "Byzantine", "last included index", "State Machine Safety", "still leads",
+                                "RPC", "quorum", "split brain", "linearizable"})
         EXPECT_THAT(html, testing::HasSubstr(subject));
     ui.choose({"next_item"});
     EXPECT_EQ(ui.course_item(), ui.program().course().exam());

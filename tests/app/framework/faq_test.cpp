@@ -32,8 +32,8 @@ TEST(Faq, has_each_question_in_both_languages_with_an_answer_of_at_most_three_se
         EXPECT_LE(count_matches(std::string(entry.answer.in("en")), "[.?!]( |$)"), 3);
         EXPECT_LE(count_matches(std::string(entry.answer.in("zh")), "。|？|！"), 3);
         const bool is_beyond_raft = entry.topic.empty();
-        EXPECT_EQ(entry.link.empty(), is_beyond_raft);
-        EXPECT_EQ(entry.expect.empty(), is_beyond_raft);
+        EXPECT_TRUE(is_beyond_raft || !entry.link.empty());
+        EXPECT_EQ(entry.expect.empty(), entry.link.empty());
         EXPECT_TRUE(is_beyond_raft || !entry.section.empty());
     }
 }

@@ -93,20 +93,99 @@ TEST(Exam, neither_the_shortest_nor_the_longest_choice_is_right_in_more_than_a_t
 }
 
 TEST(Exam, earns_its_tick_only_at_the_pass_mark_that_it_announces) {
-    for (const int right : {23, 24}) {
+    for (const int right : {27, 28}) {
         const TempFolder folder;
         store_exam_try(folder, 5);
         Interface ui({.folder = folder.path(), .page = "exam=practice"});
-        for (int i = 0; i < right; ++i) {
-            answer_correctly(ui);
+        int skipped = 0;
+        while (const app::ExamQuestion* question = exam_of(ui).shown_question()) {
+            if (skipped < 35 - right && std::ranges::count(app::kKeyIdeas, question->idea) == 0) {
+                ++skipped;
+            } else {
+                answer_correctly(ui);
+            }
             ui.click("practice.next");
         }
-        ui.choose({"practice_exam.overview", "practice_exam.finish", "practice_exam.finish_anyway"});
-        EXPECT_EQ(ui.program().course().is_done(*ui.program().course().exam()), right == 24);
-        EXPECT_EQ(card_score(ui, "exam=practice"), std::to_string(right) + " of 30 right");
+        ui.choose({"practice_exam.finish", "practice_exam.finish_anyway"});
+        EXPECT_EQ(ui.program().course().is_done(*ui.program().course().exam()), right == 28);
+        EXPECT_EQ(card_score(ui, "exam=practice"), std::to_string(right) + " of 35 right");
         ui.click("practice_exam.again");
-        EXPECT_THAT(ui.program().screen_reader_text(), HasSubstr("You pass with 24"));
+        EXPECT_THAT(ui.program().screen_reader_text(), HasSubstr("You pass with 28"));
     }
+}
+
+TEST(Exam, one_mistake_on_a_key_idea_passes_and_two_do_not) {
+    app::ExamTry exam{.number = 5, .edition = app::kExamEdition};
+    const std::vector<app::ExamQuestion> questions = app::exam_questions(shipped_source(), exam);
+    for (const app::ExamQuestion& question : questions)
+        exam.answers[question.id] = question.correct_answer();
+    exam.answers.erase("old-terms-1");
+    exam.answers.erase("up-to-date-1");
+    EXPECT_TRUE(app::mark_exam(questions, exam).is_passed());
+    exam.answers.erase("up-to-date-2");
+    EXPECT_FALSE(app::mark_exam(questions, exam).is_passed());
+}
+
+TEST(Exam, a_stored_try_of_the_second_edition_needs_only_the_pass_mark) {
+    app::ExamTry exam{.number = 5, .edition = 2};
+    const std::vector<app::ExamQuestion> questions = app::exam_questions(shipped_source(), exam);
+    for (const app::ExamQuestion& question : questions) {
+        if (std::ranges::count(app::kKeyIdeas, question.idea) == 0)
+            exam.answers[question.id] = question.correct_answer();
+    }
+    const app::ExamResult result = app::mark_exam(questions, exam);
+    EXPECT_EQ(result.total.right, 26U);
+    EXPECT_TRUE(result.is_passed());
+}
+
+TEST(Exam, names_the_missed_ideas_and_continue_leads_to_each_until_it_is_revised) {
+    const TempFolder folder;
+    store_exam_try(folder, 5);
+    {
+        Interface ui({.folder = folder.path(), .page = "exam=practice"});
+        while (const app::ExamQuestion* question = exam_of(ui).shown_question()) {
+            if (question->idea == "up-to-date" || question->idea == "fault-model") {
+                answer_wrongly(ui);
+            } else {
+                answer_correctly(ui);
+            }
+            ui.click("practice.next");
+        }
+        ui.click("practice_exam.finish");
+        EXPECT_THAT(ui.program().screen_reader_text(),
+                    testing::AllOf(testing::StartsWith("Not passed: 31 of 35 right"), HasSubstr("comparing logs"),
+                                   HasSubstr("Which log is more up to date · Crashes and Byzantine faults")));
+        ui.click("practice_exam.continue");
+        EXPECT_EQ(ui.course_item()->key(), "lesson=vote-refused");
+        ui.apply(app::GoToStep{2});
+    }
+    Interface ui({.folder = folder.path(), .page = "place=learn"});
+    ui.choose({"continue_path"});
+    EXPECT_EQ(ui.course_item()->key(), "lesson=vote-refused");
+    EXPECT_EQ(ui.lesson()->step(), 2U);
+    ui.apply(app::GoToStep{ui.lesson()->lesson().steps.size() - 1});
+    ui.choose({"place_learn", "continue_path"});
+    const lesson::CompiledLesson& tolerates = ui.lesson()->lesson();
+    EXPECT_EQ(tolerates.chapter_of(ui.lesson()->step()).id, "crashes-not-lies");
+    ui.apply(app::GoToStep{tolerates.first_step(2) - 1});
+    EXPECT_EQ(ui.program().course().lesson_to_revise(), nullptr);
+}
+
+TEST(Exam, the_cards_show_the_scores_of_earlier_versions_before_anything_is_opened) {
+    const TempFolder answers_only;
+    copy_stored_practice(answers_only, "first-exam");
+    {
+        Interface ui({.folder = answers_only.path(), .page = "place=practice"});
+        EXPECT_EQ(card_score(ui, "exam=practice"), "20 of 20 right");
+        const std::string score = card_score(ui, "challenge=accept-entries");
+        ui.apply(app::OpenLink{"#challenge=accept-entries"});
+        EXPECT_EQ(score, std::to_string(quiz_of(ui).right_count()) + " of 6 right so far");
+    }
+    const TempFolder by_case;
+    copy_stored_practice(by_case, "scores-by-case");
+    Interface ui({.folder = by_case.path(), .page = "place=practice"});
+    EXPECT_EQ(card_score(ui, "question=electable"), "2 of 3 right so far");
+    EXPECT_EQ(card_score(ui, "question=safe"), "");
 }
 
 TEST(Exam, its_overview_fits_the_screen_and_finish_asks_if_answers_are_missing) {
@@ -118,9 +197,9 @@ TEST(Exam, its_overview_fits_the_screen_and_finish_asks_if_answers_are_missing) 
         ui.apply(app::OpenLink{"#exam=practice"});
         answer_correctly(ui);
         ui.choose({"practice_exam.overview", "practice_exam.finish"});
-        EXPECT_THAT(ui.program().screen_reader_text(), HasSubstr("Not answered: 29"));
+        EXPECT_THAT(ui.program().screen_reader_text(), HasSubstr("Not answered: 34"));
         EXPECT_GT(ui.rect_of("question_1").value().y, 0);
-        for (const char* id : {"question_30", "practice_exam.finish_anyway"})
+        for (const char* id : {"question_35", "practice_exam.finish_anyway"})
             EXPECT_LT(ui.rect_of(id).value().bottom(), ImGui::GetIO().DisplaySize.y) << id;
         ui.press("Enter");
         EXPECT_EQ(exam_of(ui).shown_question(), &exam_of(ui).questions()[1]);
@@ -131,9 +210,9 @@ TEST(Exam, a_stored_try_of_the_first_edition_keeps_its_questions_and_the_next_tr
     const TempFolder folder;
     copy_stored_practice(folder, "first-exam");
     Interface ui({.folder = folder.path(), .page = "exam=practice"});
-    EXPECT_EQ(ui.program().screen_reader_text(), "Passed: 20 of 20 right");
+    EXPECT_THAT(ui.program().screen_reader_text(), testing::StartsWith("Passed: 20 of 20 right"));
     ui.choose({"practice_exam.again", "practice_exam.begin"});
-    EXPECT_EQ(exam_of(ui).questions().size(), 30U);
+    EXPECT_EQ(exam_of(ui).questions().size(), 35U);
 }
 
 // The stored drills have all cases and a second round, so this fails if the choice of their questions changes.
@@ -141,7 +220,7 @@ TEST(Exam, a_stored_try_of_the_second_edition_keeps_its_questions_and_so_do_stor
     const TempFolder folder;
     copy_stored_practice(folder, "drills");
     Interface ui({.folder = folder.path(), .page = "exam=practice"});
-    EXPECT_EQ(ui.program().screen_reader_text(), "Passed: 30 of 30 right");
+    EXPECT_THAT(ui.program().screen_reader_text(), testing::StartsWith("Passed: 30 of 30 right"));
     for (const std::string_view kind : lesson::kQuestionKinds) {
         ui.apply(app::OpenLink{"#question=" + std::string(kind)});
         EXPECT_TRUE(quiz_of(ui).is_finished()) << kind;
@@ -166,12 +245,12 @@ TEST(Exam, shows_the_same_texts_and_buttons_after_a_right_and_a_wrong_answer) {
             std::string page;
             for (const app::AccessibleNode& node : ui.program().accessibility().nodes())
                 page += node.name + ' ' + node.description + (node.is_disabled ? " (disabled)\n" : "\n");
-            EXPECT_THAT(page, HasSubstr("of 30"));
+            EXPECT_THAT(page, HasSubstr("of 35"));
             pages[is_right ? 1 : 0].push_back(page);
             ui.click("practice.next");
         }
     }
-    EXPECT_EQ(pages[0].size(), 30U);
+    EXPECT_EQ(pages[0].size(), 35U);
     EXPECT_EQ(pages[0], pages[1]);
 }
 
@@ -194,11 +273,11 @@ TEST(Exam, keeps_its_answers_and_its_result_when_the_program_closes) {
         ui.choose({"practice_exam.finish", "practice_exam.finish_anyway"});
     }
     Interface ui(setup);
-    EXPECT_EQ(ui.program().screen_reader_text(), "Not passed: 1 of 30 right");
+    EXPECT_THAT(ui.program().screen_reader_text(), testing::StartsWith("Not passed: 1 of 35 right"));
     ui.choose({"practice_exam.again", "practice_exam.to_result"});
-    EXPECT_EQ(ui.program().screen_reader_text(), "Not passed: 1 of 30 right");
+    EXPECT_THAT(ui.program().screen_reader_text(), testing::StartsWith("Not passed: 1 of 35 right"));
     ui.choose({"practice_exam.again", "practice_exam.begin", "practice_exam.overview"});
-    EXPECT_EQ(ui.program().screen_reader_text(), "0 of 30 answered");
+    EXPECT_EQ(ui.program().screen_reader_text(), "0 of 35 answered");
 }
 
 TEST(Exam, each_missed_question_leads_to_its_run_and_to_the_lesson_that_teaches_its_idea) {
@@ -226,7 +305,7 @@ TEST(Exam, each_missed_question_leads_to_its_run_and_to_the_lesson_that_teaches_
         while (!ui.program().is_on_page())
             ui.program().apply(app::ContinueLesson{});
         ui.run_frames();
-        ASSERT_EQ(ui.program().screen_reader_text(), "Not passed: 1 of 30 right");
+        ASSERT_THAT(ui.program().screen_reader_text(), testing::StartsWith("Not passed: 1 of 35 right"));
     }
 }
 

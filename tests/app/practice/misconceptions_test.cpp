@@ -172,7 +172,7 @@ std::vector<Belief> beliefs() {
             {"votes_twice", "terms", {"grant-a-vote"}},
             {"vote_is_forever", "terms", {"grant-a-vote"}},
             {"longer_log_wins", "up-to-date", {"electable", "compare-logs"}},
-            {"only_best_wins", "up-to-date", {"electable"}},
+            {"only_best_wins", "electable", {"electable"}},
             {"prev_term_ignored", "log-matching", {"accept-entries"}},
             {"conflict_refused", "log-matching", {"accept-entries"}},
             {"prev_term_is_next", "next-index", {"after-a-rejection"}},
@@ -229,6 +229,73 @@ TEST(Misconceptions, each_loses_a_point_of_its_idea_in_the_exam_and_the_review_b
             };
             ASSERT_TRUE(std::ranges::any_of(questions, names_belief)) << belief.id << ' ' << seed;
         }
+    }
+}
+
+// The students get every written question right, which is the best that they could do.
+TEST(Misconceptions, either_of_the_two_classic_ones_fails_the_exam_and_a_correct_student_passes) {
+    const auto source = std::get<app::ExamSource>(app::load_exam_source(assets()));
+    for (std::uint32_t seed = 1; seed <= seed_count(); ++seed) {
+        app::ExamTry exam{.number = seed, .edition = app::kExamEdition};
+        const auto questions = app::exam_questions(source, exam);
+        const auto result_of = [&](std::string_view belief) {
+            for (const app::ExamQuestion& question : questions) {
+                const auto* quiz = std::get_if<Quiz>(&question.what);
+                exam.answers[question.id] = quiz != nullptr ? Student(belief).answer(*quiz) : question.correct_answer();
+            }
+            return app::mark_exam(questions, exam);
+        };
+        const app::ExamResult correct = result_of("nothing wrong");
+        ASSERT_TRUE(correct.is_passed()) << seed;
+        ASSERT_EQ(correct.total.right, questions.size()) << seed;
+        for (const auto& [belief, idea] :
+             {std::pair("longer_log_wins", "up-to-date"), std::pair("majority_is_commit", "old-terms")}) {
+            const app::ExamResult result = result_of(belief);
+            ASSERT_FALSE(result.is_passed()) << belief << ' ' << seed;
+            ASSERT_THAT(result.failed_key_ideas, testing::ElementsAre(idea)) << seed;
+            ASSERT_EQ(result.by_idea.at(idea).asked, 3U);
+        }
+    }
+}
+
+// An engine without the commit rule holds the misconception.
+TEST(Misconceptions, majority_is_commit_changes_the_answer_to_each_written_question_on_old_terms) {
+    lesson::Lesson situations = std::get<app::ExamSource>(app::load_exam_source(assets())).situations;
+    std::erase_if(situations.chapters, [](const auto& chapter) { return !chapter.id.starts_with("old-terms-"); });
+    ASSERT_EQ(situations.chapters.size(), 3U);
+    const lesson::CompiledLesson correct = lesson::compile(situations);
+    for (lesson::Chapter& chapter : situations.chapters)
+        chapter.episodes.front().setup.config.options.disabled_rules.insert(raft::Rule::CommitOnlyCurrentTerm);
+    const lesson::CompiledLesson mistaken = lesson::compile(situations);
+    for (std::size_t i = 1; i < correct.steps.size(); i += 2)
+        EXPECT_NE(mistaken.steps[i].question.value().correct, correct.steps[i].question.value().correct) << i;
+}
+
+TEST(Misconceptions, a_drill_offers_its_lesson_after_the_same_error_twice) {
+    Interface ui({.page = "challenge=compare-logs"});
+    std::map<std::string_view, int> errors;
+    const auto answer_and_count = [&] {
+        const std::string given = Student("longer_log_wins").answer(quiz_of(ui).quiz());
+        const std::string_view misconception = app::misconception_behind(quiz_of(ui).quiz(), given);
+        ui.click("choice_" + given);
+        return given == quiz_of(ui).quiz().correct ? 0 : ++errors[misconception];
+    };
+    while (answer_and_count() < 2) {
+        EXPECT_FALSE(ui.exists("drill_lesson"));
+        ui.click("practice.next");
+    }
+    const std::size_t number = quiz_of(ui).number();
+    ui.choose({"drill_lesson"});
+    EXPECT_EQ(ui.course_item()->key(), "lesson=vote-refused");
+    ui.apply(app::GoBack{});
+    EXPECT_EQ(quiz_of(ui).number(), number);
+}
+
+TEST(Misconceptions, every_case_has_a_lesson_to_offer) {
+    Interface ui({.page = "place=learn"});
+    for (const std::string_view kind : lesson::kQuestionKinds) {
+        for (const std::string& case_id : cases_of_drill(kind))
+            EXPECT_NE(ui.program().course().lesson_about(app::idea_of_case(case_id)), nullptr) << case_id;
     }
 }
 

@@ -168,7 +168,7 @@ TEST(ShowOfHands, is_entered_twice_and_the_class_then_answers) {
 
 TEST(ShowOfHands, second_round_takes_numbers_without_a_click) {
     Interface ui({.lesson = "walkthrough"});
-    ui.apply(app::GoToStep{31}); // the first question
+    ui.apply(app::GoToStep{ui.lesson()->lesson().find_step("first-timeout").value()});
     ui.click("show_of_hands");
     ui.click("other_round");
     ui.run_frames(3); // Dear ImGui moves the focus in the following frames

@@ -242,9 +242,9 @@ TEST(FindDialog, shows_an_answer_in_place_only_for_a_close_match_or_on_request) 
     ui.click("found_election-timeout");
     EXPECT_TRUE(ui.exists("show_me"));
     ui.press("Esc");
-    type_into_find(ui, "paxos");
+    type_into_find(ui, "two-phase commit");
     ui.press("Enter");
-    EXPECT_FALSE(ui.exists("found_paxos") || ui.exists("show_me"));
+    EXPECT_FALSE(ui.exists("found_two-phase-commit") || ui.exists("show_me"));
     EXPECT_EQ(ui.overlays().dialog, app::Dialog::Find);
 }
 

@@ -140,7 +140,7 @@ TEST(KeyboardOnly, next_leads_from_the_home_page_along_the_whole_core_path_and_t
         ui.key(ImGuiKey_PageDown);
     }
     tab_and_enter(ui, "practice_exam.finish");
-    EXPECT_EQ(ui.program().screen_reader_text(), "Passed: 30 of 30 right");
+    EXPECT_TRUE(ui.program().screen_reader_text().starts_with("Passed: 35 of 35 right"));
     EXPECT_EQ(course.position_on_path(), nullptr);
 }
 

@@ -51,7 +51,7 @@ TEST_P(PresentedLesson, has_large_text_and_shows_what_it_highlights) {
                       .size = size,
                       .lesson = GetParam()});
         const lesson::CompiledLesson& lesson = ui.lesson()->lesson();
-        for (std::size_t step = 0; step < lesson.steps.size(); step += 3) {
+        for (std::size_t step = 0; step < lesson.steps.size(); step += tests::is_long() ? 1U : 3U) {
             ui.program().apply(app::GoToStep{step});
             ui.run_frames(2);
             finish_and_draw_step(ui);
@@ -61,7 +61,7 @@ TEST_P(PresentedLesson, has_large_text_and_shows_what_it_highlights) {
             EXPECT_TRUE(!focus.points_at(app::Panel::Timeline) || app_tests::window_of("###timeline") != nullptr);
             EXPECT_TRUE(!focus.points_at(app::Panel::Events) || app_tests::window_of("###events") != nullptr);
             EXPECT_TRUE(!focus.points_at(app::Panel::Inspector) || app_tests::window_of("###node") != nullptr);
-            picture_tests::expect_highlights(ui.memory().stage, app::view_with_focus({}, focus));
+            picture_tests::expect_highlights(ui.memory().stage, app::view_with_focus({}, focus, "en"));
             ASSERT_FALSE(HasFailure()) << lesson.step(step).id << ", " << size.x << ", " << language;
         }
     }

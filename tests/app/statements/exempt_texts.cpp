@@ -14,7 +14,7 @@ const Registration kExemptTexts([](Registry& registry) {
         "course.again", "course.continue", "course.continue_at", "course.minutes", "course.minutes_left",
         "course.to_topic", "lecture.copy_of", "lecture.broken_item", "lecture.length", "hand.does", "hand.does.finger",
         "help.language", "kind.breaks.next", "kind.challenge.next", "kind.exam.next", "kind.lab.next", "kind.lesson.next",
-        "kind.question.next", "kind.recap.next", "kind.scenario.next", "kind.trace.next", "setup.name"});
+        "kind.essay.next", "kind.question.next", "kind.recap.next", "kind.scenario.next", "kind.trace.next", "setup.name"});
     // Commands, and questions to the user. They name their objects, and claim nothing about them.
     registry.labels({
         "futures.title_count", "menu.beat", "menu.clock", "menu.cut", "menu.deliver_messages", "menu.drop_messages",
@@ -35,8 +35,8 @@ const Registration kExemptTexts([](Registry& registry) {
     // check which answer is right.
     registry.general_texts({
         "lab.predicted_nothing", "lab.predicted_right", "lab.predicted_wrong", "lecture.item_of", "lecture.page_of",
-        "lesson.beat_of", "lesson.goes_on",
-        "lesson.goes_on.finger", "lesson.outcome", "lesson.outcome_other", "lesson.outcome_right",
+        "course.revise", "lesson.beat_of", "lesson.position", "lesson.position_in_chapter", "practice_exam.revise",
+        "lesson.outcome", "lesson.outcome_other", "lesson.outcome_right",
         "lesson.pace_automatic", "lesson.plays_until", "lesson.print_choices", "lesson.waits_for",
         "lesson.waits_for_answer", "lesson.you_said", "practice.line_found", "practice.line_is_right",
         "practice.line_recorded", "practice.par_about", "practice.par_result", "practice_exam.answered", "practice_exam.lesson",

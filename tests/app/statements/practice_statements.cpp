@@ -439,22 +439,24 @@ void add_quizzes(Registry& registry) {
     };
     add({"quiz.state", "quiz.state_with_vote"}, [](const Phrase& said, const practice::Quiz& quiz) {
         return said.node("node") == quiz.message.to && said.number("term") == quiz.node.current_term &&
-               said.number("commit") == quiz.node.commit_index &&
                quiz.node.voted_for == (said.has("vote") ? said.node("vote") : raft::kNobody);
     });
+    add({"quiz.commit_index"},
+        [](const Phrase& said, const practice::Quiz& quiz) { return said.number("commit") == quiz.node.commit_index; });
     add({"quiz.request_vote"}, [](const Phrase& said, const practice::Quiz& quiz) {
         return quiz.message == raft::Message{said.node("from"), quiz.node.id, 0, said.number("term"),
                                              raft::RequestVote{said.number("index"), said.number("log_term")}};
     });
-    add({"quiz.append_entries", "quiz.heartbeat"}, [](const Phrase& said, const practice::Quiz& quiz) {
-        const auto& request = std::get<raft::AppendEntries>(quiz.message.body);
-        const std::string terms = raft::join(request.entries.entries(), " ",
-                                             [](const raft::Entry& entry) { return std::to_string(entry.term); });
-        return said.node("from") == quiz.message.from && said.number("term") == quiz.message.term &&
-               said.number("index") == request.prev_log_index && said.number("log_term") == request.prev_log_term &&
-               said.number("commit") == request.leader_commit &&
-               terms == (said.has("entries") ? said.text("entries") : "");
-    });
+    add({"quiz.append_entries", "quiz.heartbeat", "quiz.append_entries_with_commit"},
+        [](const Phrase& said, const practice::Quiz& quiz) {
+            const auto& request = std::get<raft::AppendEntries>(quiz.message.body);
+            const std::string terms = raft::join(request.entries.entries(), " ",
+                                                 [](const raft::Entry& entry) { return std::to_string(entry.term); });
+            return said.node("from") == quiz.message.from && said.number("term") == quiz.message.term &&
+                   said.number("index") == request.prev_log_index && said.number("log_term") == request.prev_log_term &&
+                   (!said.has("commit") || said.number("commit") == request.leader_commit) &&
+                   terms == (said.has("entries") ? said.text("entries") : "");
+        });
     add({"quiz.last_new_entry"}, [](const Phrase& said, const practice::Quiz& quiz) {
         raft::Node node = quiz.node;
         raft::Effects effects;
@@ -465,7 +467,7 @@ void add_quizzes(Registry& registry) {
 
 const Registration kPractice([](Registry& registry) {
     registry.general_texts({"practice.*", "quiz.*", "exam.*", "teacher.*", "goal.*", "marks.*", "review.*", "sheet.*",
-                            "hands.*", "misconception.*", "recap.*"});
+                            "hands.*", "misconception.*", "recap.*", "essay.*"});
     // Questions, goals, and frames around other texts.
     registry.labels({"exam.loss_question", "quiz.accept",        "quiz.commit",      "quiz.repair",
                      "quiz.truncate",      "quiz.vote",          "quiz.decided_by",  "quiz.answered",

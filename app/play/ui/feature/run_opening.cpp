@@ -149,9 +149,7 @@ Actions open_lesson(const Workspace& workspace, lesson::CompiledLesson lesson, c
     if (const std::vector<lesson::Defect>& defects = screen->lesson()->lesson().defects; !defects.empty()) {
         actions.emplace_back(ShowNotice{notice_of_defects(defects)});
     } else if (!chapter && !detour_step && step > 0) {
-        const Notice resumed{.key = "lesson.goes_on",
-                             .values = {{"beat", std::to_string(step + 1)}, {"count", std::to_string(steps)}},
-                             .subject = LessonResumed{}};
+        const Notice resumed{.key = "lesson.goes_on", .values = {}, .subject = LessonResumed{}};
         actions.emplace_back(ShowNotice{resumed, /*yields=*/true});
     }
     return actions;
@@ -172,14 +170,15 @@ bool is_shipped_file(const Workspace& workspace, const std::string& path) {
 }
 
 // Adds the actions that bring what a link has opened to its tab, step, moment and question.
-void add_view_of_link(const Workspace& workspace, const ShareLink& link, Actions& actions) {
+void add_view_of_link(const Workspace& workspace, const OpenedShareLink& opened, Actions& actions) {
+    const ShareLink& link = opened.link;
     if (!link.screen_parameters.empty()) actions.emplace_back(ApplyLinkParameters{{}, link.screen_parameters});
     if (link.tab == Tab::Logs) {
         actions.emplace_back(ShowLogTable{true});
     } else if (link.tab) {
         play_state(workspace).view_state.tab = *link.tab; // unlike ShowTab, this leaves a collapsed panel closed
     }
-    if (link.step) actions.emplace_back(GoToStep{static_cast<std::size_t>(*link.step - 1)});
+    if (opened.step) actions.emplace_back(GoToStep{*opened.step});
     if (link.at) actions.emplace_back(PauseAt{{}, {*link.at, link.actions}});
     if (link.question) actions.emplace_back(AskWhyNot{link.question});
     if (auto notice = notice_about(link)) actions.emplace_back(ShowNotice{std::move(*notice)});
@@ -269,7 +268,7 @@ Actions follow_link(const Workspace& workspace, std::string_view text, const Run
         std::ranges::move(show_opened(workspace, std::move(opened.opened), opened.path, {}),
                           std::back_inserter(actions));
     }
-    add_view_of_link(workspace, opened.link, actions);
+    add_view_of_link(workspace, opened, actions);
     return actions;
 }
 
@@ -277,9 +276,8 @@ Actions open_detour(const Workspace& workspace, std::string_view link) {
     auto result = open_link(link, workspace.assets, workspace.languages, workspace.features);
     auto* opened = std::get_if<OpenedShareLink>(&result);
     auto* lesson = opened != nullptr ? std::get_if<lesson::CompiledLesson>(&opened->opened) : nullptr;
-    if (lesson == nullptr || !opened->link.step) return follow_link(workspace, link, nullptr);
-    const auto step = static_cast<std::size_t>(*opened->link.step - 1);
-    return open_lesson(workspace, std::move(*lesson), opened->path, {}, step);
+    if (lesson == nullptr || !opened->step) return follow_link(workspace, link, nullptr);
+    return open_lesson(workspace, std::move(*lesson), opened->path, {}, opened->step);
 }
 
 Actions open_code_line(const Workspace& workspace, const std::string& id) {

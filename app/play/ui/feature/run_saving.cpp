@@ -62,6 +62,7 @@ Actions save_web_page(const Workspace& workspace) {
     ShareLink link = run.link();
     link.language.clear();
     link.step.reset();
+    link.step_id.clear();
     // The link to a shipped lesson has only its name. That to any other lesson has the run.
     const bool is_own_lesson = !run.document().policy().is_users_run && !link.run.empty();
     if (!is_own_lesson) return {OfferWebPage{{title, link.run, link_parameters(link)}}};

@@ -249,9 +249,11 @@ std::string waiting_text(const Style& style, const RunContext& context) {
     return style.catalog.fill("lesson.plays_until", {{"time", seconds_text(step.end)}});
 }
 
+// Steps are counted within their chapter, because the length of a whole lesson would discourage.
 std::string step_number_text(const Style& style, const LessonPlayer& lesson, std::size_t step) {
-    return style.catalog.fill("lesson.beat_of", {{"beat", std::to_string(step + 1)},
-                                                 {"count", std::to_string(lesson.lesson().steps.size())}});
+    return style.catalog.fill("lesson.beat_of",
+                              {{"beat", std::to_string(lesson.lesson().steps[step].index_in_chapter + 1)},
+                               {"count", std::to_string(lesson.lesson().chapter_of(step).steps.size())}});
 }
 
 // Draws a bar along the card's top edge that shows how far the whole lesson has got.

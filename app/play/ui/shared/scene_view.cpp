@@ -28,7 +28,7 @@ render::View view_of(const Style& style, const ViewState& view_state, double spe
                             .selected_nodes = view_state.multi_selection,
                             .hovered = view_state.hovered,
                             .hidden_clients = view_state.hidden_clients};
-    render::View focused = view_with_focus(view, focus);
+    render::View focused = view_with_focus(view, focus, style.language);
     focused.visible.log_table = view_state.log_table.value_or(focus.layers.log_table);
     focused.shows_variables = view_state.shows_variables;
     focused.logs_from = view_state.logs_from;

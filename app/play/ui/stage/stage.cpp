@@ -120,7 +120,7 @@ Pointer pointer_at(const Style& style, const RunContext& context, const render::
                    render::Point mouse) {
     const bool is_asking = context.lesson != nullptr && context.lesson->is_asking();
     const bool is_in_table = scene.logs.area.contains(mouse) || view.log_panel.contains(mouse) ||
-                             scene.card.area.contains(mouse) || scene.card.replaces_ring;
+                             scene.card.area.contains(mouse) || !scene.has_ring;
     if (!sim::Capabilities(context.world).accepts_inputs() || is_asking || !view.visible.links || is_in_table)
         return {mouse, render::hit_test(scene, mouse, style.touch_size)};
     const auto exact = render::hit_test(scene, mouse);

@@ -99,7 +99,7 @@ void expect_step(Interface& ui, const lesson::Texts& texts, bool may_fold) {
     const app::LessonFocus focus = app::focus_of(*ui.lesson(), ui.world());
     const render::Scene& stage = ui.memory().stage;
     expect_pointed_items(stage, focus);
-    if (!focus.layers.logs) return;
+    if (!focus.layers.logs || (focus.is_about_notes && !stage.has_ring)) return;
     expect_mentioned_commands(stage, ui.world(), texts.in("en"));
     expect_entries(stage, ui.world(), may_fold);
 }

@@ -24,7 +24,7 @@ TEST(ContradictionText, does_not_count_the_no_op_of_a_new_leader_as_part_of_the_
     check::Violation violation{.property = Property::LeaderCompleteness, .node = 1, .other = 0, .term = 2, .index = 1};
     violation.expected = {.term = 1, .command = {.op = raft::Op::Set, .number = 7}};
     violation.found = {.term = 2, .command = {.op = raft::Op::NoOp}};
-    EXPECT_EQ(app::text_of(violation, english()).second, "B was elected in term 2 without that entry.");
+    EXPECT_EQ(app::text_of(violation, english()).second, "B became the leader of term 2 without that entry.");
 }
 
 } // namespace

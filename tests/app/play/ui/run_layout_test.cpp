@@ -186,7 +186,7 @@ TEST_F(RunLayout, places_the_card_of_a_message_beside_the_ring_or_in_its_place) 
     EXPECT_TRUE(large.side_panel);
 
     const app::RunLayout small = layout_for({320, 400});
-    EXPECT_TRUE(std::get<app::SingleStagePlan>(small.stage.plan).stage.areas.card_replaces_ring());
+    EXPECT_FALSE(std::get<app::SingleStagePlan>(small.stage.plan).stage.areas.has_ring());
     EXPECT_TRUE(small.panels.card_hides_request_box);
 }
 

@@ -245,7 +245,7 @@ TEST(LessonWindow, a_verdict_comes_first_with_its_icon_and_colour) {
     Interface ui({.scenario = {}, .lesson = "state-machines"});
     const render::Theme& theme = ui.program().theme();
     answer_about_applied_entries(ui, 0);
-    EXPECT_THAT(ui.run().lesson_text(), testing::StartsWith("**Correct. Your answer: It will be 0.** Both entries"));
+    EXPECT_THAT(ui.run().lesson_text(), testing::StartsWith("**Correct. Your answer: It will be 0.** A commits"));
     EXPECT_THAT(ui.run().lesson_text(), testing::EndsWith("because it cannot undo a command. "));
     expect_verdict(u'✓', theme.leader_text);
     answer_about_applied_entries(ui, 2);
@@ -256,7 +256,7 @@ TEST(LessonWindow, a_verdict_comes_first_with_its_icon_and_colour) {
 
 TEST(LessonWindow, text_that_is_too_long_scrolls_and_a_new_text_begins_at_the_top) {
     Interface ui(
-        {.scenario = {}, .settings = {.both_languages = true}, .size = {360, 320}, .lesson = "state-machines"});
+        {.scenario = {}, .settings = {.both_languages = true}, .size = {360, 280}, .lesson = "state-machines"});
     answer_about_applied_entries(ui, 2);
     EXPECT_EQ(ui.run().layout().lesson_card.value().plan.card.text_size, app::kNormal);
     const ImGuiWindow& text = *app_tests::window_of("###lesson_text");
@@ -446,8 +446,8 @@ TEST_P(EveryLessonInTheWindow, card_never_covers_highlighted_items) {
                 ASSERT_LE(ui.run().layout().lesson_card.value().rect.height, size.y * 0.4F)
                     << lesson_of(ui).content().id;
                 SCOPED_TRACE(testing::Message() << lesson_of(ui).content().id << " at " << size.x);
-                picture_tests::expect_highlights(memory.stage,
-                                                 app::view_with_focus({}, app::focus_of(lesson_of(ui), ui.world())));
+                picture_tests::expect_highlights(
+                    memory.stage, app::view_with_focus({}, app::focus_of(lesson_of(ui), ui.world()), "en"));
                 EXPECT_FALSE(overlap(on_screen(memory.stage.area, memory), ui.run().layout().lesson_card.value().rect));
                 for (const render::Rect& halo : memory.stage.halos) {
                     EXPECT_FALSE(overlap(on_screen(halo, memory), ui.run().layout().lesson_card.value().rect))
