@@ -117,6 +117,7 @@ std::string listing_of(Slides& slides, const StepsOptions& options, const render
         if (!note.empty()) lines += fmt::format("{:16}{}\n", "", note);
         file::Json& step = list.emplace_back(file::Json{{"step", index + 1}, {"at", file::time_json(position.at)}});
         if (position.actions != sim::kAllActions) step["actions"] = position.actions;
+        if (const auto number = slides.step_number(index)) step["beat"] = *number;
         step["caption"] = text;
         step["note"] = note;
     }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/framework/feature.h"
+#include "app/framework/overlays.h"
 #include "raft/core/join.h"
 #include "raft/file/text/field.h"
 
@@ -320,10 +321,14 @@ std::string_view Course::idea_to_revise(const CourseItem& item) const {
     return {};
 }
 
-Action Course::action_to_continue(const CourseItem& item) const {
+Actions Course::actions_to_continue(const CourseItem& item) const {
     const std::string_view idea = idea_to_revise(item);
+    if (idea.empty()) return {action_to_open(item)};
     const bool resumes = workspace_->lessons.progress().last_item == item.key() && kind_of(item).is_begun(item);
-    return idea.empty() || resumes ? action_to_open(item) : action_to_review(item, idea);
+    const std::string name(workspace_->language().catalog.get("idea." + std::string(idea)));
+    const char* key = item.chapters.contains(idea) ? "course.revising_chapter" : "course.revising_lesson";
+    return {resumes ? action_to_open(item) : action_to_review(item, idea),
+            ShowNotice{{.key = key, .values = {{"idea", name}}}}};
 }
 
 void Course::record_revision(const CourseItem& item, const lesson::CompiledLesson& compiled, std::size_t step) const {

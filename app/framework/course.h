@@ -74,8 +74,9 @@ class Course {
     const CourseItem* lesson_to_revise() const;
     // Returns the first such idea of the item, or an empty text.
     std::string_view idea_to_revise(const CourseItem& item) const;
-    // Opens the item where the user has left it, or at the chapter that the user has yet to revise.
-    Action action_to_continue(const CourseItem& item) const;
+    // Opens the item where the user has left it, or at the chapter that the user has yet to revise. A notice names the
+    // idea to revise.
+    Actions actions_to_continue(const CourseItem& item) const;
     // An idea is revised at the last step of its chapter or, if it has none, at that of its lesson.
     void record_revision(const CourseItem& item, const lesson::CompiledLesson& compiled, std::size_t step) const;
 

@@ -1,6 +1,7 @@
 #include "app/framework/lesson_library.h"
 
 #include <algorithm>
+#include <functional>
 #include <tuple>
 #include <utility>
 
@@ -48,7 +49,8 @@ LibraryLesson summarize_lesson(const std::filesystem::path& path, const lesson::
     for (const lesson::Chapter& chapter : lesson.chapters) {
         for (std::size_t i = 0; i < chapter.steps.size(); ++i) {
             const lesson::Step& step = chapter.steps[i];
-            summary.steps.push_back({step.id, step.task ? lesson::Texts() : step.text, summary.chapters.size(), i});
+            summary.steps.push_back(
+                {step.id, step.task ? lesson::Texts() : step.text, summary.chapters.size(), i, step.has_same_number});
         }
         summary.chapters.push_back({chapter.id, chapter.numbers_in_first(chapter.steps.size())});
     }
@@ -194,7 +196,7 @@ std::string LessonLibrary::name_of(const std::string& path) const {
 }
 
 bool LessonLibrary::is_finished(std::string_view name) const {
-    const auto is_seen = [&](const auto& chapter) { return progress_.seen(name, chapter.id) >= chapter.numbers; };
+    const auto is_seen = [&](const auto& chapter) { return progress_.seen(name, chapter.id) >= chapter.number_count; };
     return progress_.find(name) != nullptr && find(name) != nullptr &&
            std::ranges::all_of(find(name)->chapters, is_seen);
 }
@@ -203,8 +205,11 @@ std::size_t LessonLibrary::resume_step(std::string_view name) const {
     if (progress_.find(name) == nullptr || find(name) == nullptr) return 0;
     const std::vector<LibraryLesson::Step>& steps = find(name)->steps;
     const auto found = std::ranges::find(steps, progress_.find(name)->step, &LibraryLesson::Step::id);
-    const auto step = static_cast<std::size_t>(found - steps.begin());
-    return step + 1 < steps.size() ? step : 0;
+    if (found == steps.end() || found + 1 == steps.end()) return 0;
+    // An earlier version may have stored the end of the lesson before its last step was divided.
+    if (is_finished(name) && std::all_of(found + 1, steps.end(), std::mem_fn(&LibraryLesson::Step::has_same_number)))
+        return 0;
+    return static_cast<std::size_t>(found - steps.begin());
 }
 
 std::size_t LessonLibrary::resume_step(std::string_view name, const lesson::CompiledLesson& lesson) const {

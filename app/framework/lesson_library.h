@@ -89,13 +89,14 @@ class LessonProgress {
 struct LibraryLesson {
     struct Chapter {
         std::string id;
-        std::size_t numbers = 0; // how many its steps have
+        std::size_t number_count = 0; // see lesson::Chapter::numbers_in_first()
     };
     struct Step {
         std::string id;
         lesson::Texts text; // empty for a task, so that Find shows no part of one
         std::size_t chapter = 0;
         std::size_t index_in_chapter = 0;
+        bool has_same_number = false;
     };
     std::string path;
     lesson::Texts title;

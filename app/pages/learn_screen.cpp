@@ -120,8 +120,7 @@ bool LearnScreen::apply(const Action& action, Actions& consequences) {
         cluster_.apply(*inputs);
     } else if (action.is<PageNext>()) {
         const Course& course = workspace().course;
-        if (const CourseItem* item = item_of_main_button(course))
-            consequences.push_back(course.action_to_continue(*item));
+        if (const CourseItem* item = item_of_main_button(course)) consequences = course.actions_to_continue(*item);
     } else if (action.is<PlayWithCluster>()) {
         consequences.emplace_back(PlayOn{cluster_.run().config(), current_inputs(cluster_.scenario()), cluster_.now()});
     } else {

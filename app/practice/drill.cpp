@@ -32,7 +32,7 @@ class DrillRandom {
     std::uint64_t state_;
 };
 
-// The first row whose text begins the id of a case has the idea of that case.
+// Maps a prefix of the id of a case to its idea. The first row that matches counts.
 constexpr auto kIdeasOfCases = std::to_array<std::pair<std::string_view, std::string_view>>({
     {"vote-term", "terms"},          {"vote-once", "terms"},
     {"append-term", "terms"},        {"retry-or-step-down", "terms"},

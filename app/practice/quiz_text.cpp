@@ -178,8 +178,8 @@ std::vector<std::string> quiz_facts(const Quiz& quiz, const Catalog& catalog) {
                                                 {{"node", catalog.names().of(node.id)},
                                                  {"term", to_string(node.current_term)},
                                                  {"vote", node_name(node.voted_for, catalog)}})};
-    // The first drills come before the lesson on commitIndex, so a question has it only where it may matter. Questions
-    // without a case can share their facts with a later one.
+    // The first drills come before the lesson on commitIndex, so a question has it only where it may matter. It may
+    // matter in any series of questions about one message, because a worksheet prints their facts only once.
     const bool needs_commit_index = quiz.kind == Quiz::Kind::Commit || quiz.case_id.empty();
     if (needs_commit_index) {
         append_sentence(facts.front(), catalog.fill("quiz.commit_index", {{"commit", to_string(node.commit_index)}}),
@@ -242,6 +242,7 @@ std::string choice_text(const Quiz& quiz, const std::string& choice, const Catal
 
 std::string_view quiz_legend(const Quiz& quiz, const Catalog& catalog) {
     if (!quiz.is_about_message()) return catalog.get("quiz.legend");
+    if (quiz.kind == Quiz::Kind::Vote) return catalog.get("quiz.legend_vote");
     const bool is_about_acknowledgment = quiz.is_about_reply() && !quiz.is_about_rejection();
     return catalog.get(is_about_acknowledgment ? "quiz.legend_leader" : "quiz.legend_message");
 }

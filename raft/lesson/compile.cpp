@@ -433,7 +433,6 @@ std::size_t CompiledLesson::number_of(std::size_t i) const {
     return number;
 }
 
-// Past the last number, this returns the number of steps, on which last_with_number() relies.
 std::size_t CompiledLesson::first_with_number(std::size_t number) const {
     std::size_t current = 0;
     for (std::size_t i = 0; i < steps.size(); ++i) {

@@ -88,8 +88,9 @@ struct CompiledLesson {
     std::size_t number_of(std::size_t i) const;
     // Returns 0 if there are no steps.
     std::size_t last_number() const { return steps.empty() ? 0 : number_of(steps.size() - 1); }
-    // These return the index of the first and of the last step with this number, which is from 1 to last_number().
+    // Returns the index of the first step with this number, or the number of steps if there is none.
     std::size_t first_with_number(std::size_t number) const;
+    // Returns the index of the last one. The number must be from 1 to last_number().
     std::size_t last_with_number(std::size_t number) const { return first_with_number(number + 1) - 1; }
 };
 

@@ -39,6 +39,10 @@ class Slides {
     sim::Time end() const { return range_.max; } // of that run's range
 
     std::size_t size() const { return positions_.size(); }
+    // Returns the number that links and options give the slide's step, or nullopt if the slides are those of a run.
+    std::optional<std::size_t> step_number(std::size_t index) const {
+        return lesson_ ? std::optional(lesson_->number_of(first_step_ + index)) : std::nullopt;
+    }
     // `catalog` is that of `language`, without the names of nodes.
     Slide slide(std::size_t index, const render::Catalog& catalog, const std::string& language);
     // The scenes have the background of the style's theme.

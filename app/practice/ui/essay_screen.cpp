@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "app/framework/ui/key_input.h"
-#include "app/framework/ui/rich_text.h"
+#include "app/framework/ui/text_area.h"
 #include "app/play/text/spoken_text.h"
 #include "app/practice/ui/quiz_widgets.h"
 
@@ -91,16 +91,14 @@ bool EssayScreen::handle(const Action& action, Actions& consequences) {
     return true;
 }
 
-// Dear ImGui's text areas do not wrap their lines. So the field has one line, and a longer text is repeated below it.
 void EssayScreen::draw_own_answer(const PageContext& context) const {
-    const Style& style = context.style;
+    const std::string_view label = context.style.text("essay.hint");
+    section_heading(context.style, label);
     practice::Answer changed = answer();
-    const std::string text = changed.front();
-    if (const auto typed = text_field(("###essay_" + idea()).c_str(), style.text("essay.hint"), text)) {
-        changed.front() = *typed;
+    if (auto typed = wrapping_text_area(("###essay_" + idea()).c_str(), label, changed.front())) {
+        changed.front() = std::move(*typed);
         context.actions.emplace_back(SaveEssay{{}, std::move(changed)});
     }
-    if (text_width(text) > ImGui::GetContentRegionAvail().x - 2 * style.em) text_wrapped(text, style.theme.muted_text);
 }
 
 void EssayScreen::draw_model_answer(const PageContext& context) const {
@@ -141,10 +139,9 @@ void EssayScreen::draw_page(const PageContext& context) {
         section_heading(style, question_number_text(step_ / 2 + 1, kEssayIdeas.size(), style.catalog));
         prose(style, style.text("essay." + idea()), style.theme.text, kTitle);
         if (!is_for_lecture_) draw_own_answer(context);
-        ImGui::Spacing();
-        // The buttons come before the model answer, so that they keep their places.
-        draw_buttons(context);
         if (shows_model_answer()) draw_model_answer(context);
+        ImGui::Spacing();
+        draw_buttons(context);
     });
 }
 

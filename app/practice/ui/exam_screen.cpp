@@ -33,6 +33,7 @@ struct TurnToPage : ScreenAction {
     std::size_t page = 0;
 };
 struct FinishTry : ScreenAction {};
+struct ReviseMissedIdeas : ScreenAction {};
 struct WatchExamAnswer : ScreenAction {
     std::size_t question = 0;
 };
@@ -71,7 +72,7 @@ std::string ExamScreen::answered_text(const render::Catalog& catalog) const {
 }
 
 std::string ExamScreen::missing_answers_text(const render::Catalog& catalog) const {
-    return catalog.fill("practice_exam.missing", {{"number", std::to_string(questions_.size() - answered_count())}});
+    return catalog.fill("practice_exam.missing", {{"count", std::to_string(questions_.size() - answered_count())}});
 }
 
 std::string ExamScreen::total_text(const render::Catalog& catalog) const {
@@ -91,13 +92,16 @@ std::vector<std::string> ExamScreen::asked_ideas() const {
     return ideas;
 }
 
-// Says what it takes to pass, and which ideas the student should revise.
-std::string ExamScreen::advice_text(const render::Catalog& catalog) const {
+// Returns the paragraphs that say what it takes to pass, and which ideas the student should revise.
+std::vector<std::string> ExamScreen::advice(const render::Catalog& catalog) const {
     constexpr std::size_t kMaxNamedIdeas = 5;
-    std::string text =
-        catalog.fill("practice_exam.pass_mark", {{"number", std::to_string(pass_mark(questions_.size()))}});
-    for (const std::string& idea : result_.failed_key_ideas)
-        append_sentence(text, catalog.get("practice_exam.key_idea." + idea), catalog);
+    std::vector<std::string> paragraphs{
+        catalog.fill("practice_exam.pass_mark", {{"number", std::to_string(pass_mark(questions_.size()))}})};
+    for (const std::string& idea : result_.failed_key_ideas) {
+        const Score score = result_.by_idea.at(idea);
+        paragraphs.push_back(catalog.fill("practice_exam.key_idea." + idea,
+                                          {{"score", right_answers_text(score.right, score.asked, catalog)}}));
+    }
     std::vector<std::string> names;
     for (const std::string& idea : asked_ideas()) {
         if (result_.has_mistake_in(idea)) names.emplace_back(catalog.get("idea." + idea));
@@ -105,8 +109,8 @@ std::string ExamScreen::advice_text(const render::Catalog& catalog) const {
     std::string last(catalog.get(names.empty() ? "practice_exam.all_right" : "practice_exam.revise_many"));
     if (!names.empty() && names.size() <= kMaxNamedIdeas)
         last = catalog.fill("practice_exam.revise", {{"ideas", raft::join(names, " · ")}});
-    append_sentence(text, last, catalog);
-    return text;
+    paragraphs.push_back(std::move(last));
+    return paragraphs;
 }
 
 std::string ExamScreen::spoken_text() const {
@@ -116,7 +120,8 @@ std::string ExamScreen::spoken_text() const {
                spoken_exam_question(*question, current_try().answer_to(question->id), language);
     }
     if (questions_.empty() || offers_new_try_) return spoken_exam_introduction(language.catalog);
-    if (has_result()) return total_text(language.catalog) + ". " + lesson::strip_markup(advice_text(language.catalog));
+    if (has_result())
+        return total_text(language.catalog) + ". " + lesson::strip_markup(raft::join(advice(language.catalog), " "));
     return asks_to_finish_ ? missing_answers_text(language.catalog) : answered_text(language.catalog);
 }
 
@@ -150,6 +155,10 @@ void ExamScreen::finish_try() {
     changed.is_finished = true;
     changed.score = mark_exam(questions_, changed).total;
     save(std::move(changed));
+    begin_revision();
+}
+
+void ExamScreen::begin_revision() const {
     std::set<std::string> missed;
     for (const auto& [idea, score] : result_.by_idea) {
         if (result_.has_mistake_in(idea)) missed.insert(idea);
@@ -173,6 +182,10 @@ bool ExamScreen::handle(const Action& action, Actions& consequences) {
         asks_to_finish_ = false;
     } else if (action.is<FinishTry>()) {
         finish_try();
+    } else if (action.is<ReviseMissedIdeas>()) {
+        const Course& course = workspace().course;
+        if (course.lesson_to_revise() == nullptr) begin_revision();
+        if (const CourseItem* lesson = course.lesson_to_revise()) consequences = course.actions_to_continue(*lesson);
     } else if (const auto* watch = action.get_if<WatchExamAnswer>()) {
         consequences.emplace_back(
             WatchLesson{answer_lesson(questions_[watch->question], reviews_[watch->question], workspace().languages)});
@@ -359,14 +372,16 @@ void ExamScreen::draw_review(const PageContext& context, std::size_t index) {
 void ExamScreen::draw_result(const PageContext& context) {
     const Style& style = context.style;
     title_text(style, total_text(style.catalog));
-    prose(style, advice_text(style.catalog), style.theme.text);
+    for (const std::string& paragraph : advice(style.catalog))
+        prose(style, paragraph, style.theme.text);
     const Course& course = workspace().course;
-    const CourseItem* lesson = course.lesson_to_revise();
-    if (lesson != nullptr) {
-        action_button(context, {.key = "practice_exam.continue", .is_primary = true, .begins_row = true},
-                      course.action_to_review(*lesson, course.idea_to_revise(*lesson)));
+    const bool has_mistake = result_.total.right < result_.total.asked;
+    if (has_mistake) {
+        const bool is_revising = course.lesson_to_revise() != nullptr;
+        action_button(context, {.key = "practice_exam.continue", .is_primary = is_revising, .begins_row = true},
+                      ReviseMissedIdeas{});
     }
-    if (page_button(context, {.key = "practice_exam.again", .begins_row = lesson == nullptr})) offers_new_try_ = true;
+    if (page_button(context, {.key = "practice_exam.again", .begins_row = !has_mistake})) offers_new_try_ = true;
     if (const CourseItem* essays = course.find(item_key(kEssayKind, kEssayId)))
         action_button(context, {"essay.title"}, course.action_to_open(*essays));
     draw_scores(context);

@@ -39,9 +39,10 @@ class ExamScreen final : public PageScreen, public PlaysItem {
     std::string missing_answers_text(const render::Catalog& catalog) const;
     std::string total_text(const render::Catalog& catalog) const;
     std::vector<std::string> asked_ideas() const;
-    std::string advice_text(const render::Catalog& catalog) const;
+    std::vector<std::string> advice(const render::Catalog& catalog) const;
     void save(ExamTry changed);
     void finish_try();
+    void begin_revision() const;
     void follow_try();
 
     void draw_introduction(const PageContext& context);

@@ -128,6 +128,7 @@ std::vector<PathText> texts_of_path(const app::Course& course) {
         for (const practice::Quiz& quiz : app::first_drill_round(drilled_cases(*item), 1)) {
             for (const std::string& fact : app::quiz_facts(quiz, catalog))
                 texts.push_back({item->key(), fact});
+            texts.push_back({item->key(), std::string(app::quiz_legend(quiz, catalog))});
             texts.push_back({item->key(), app::quiz_question(quiz, catalog)});
             texts.push_back({item->key(), app::quiz_reason(quiz, catalog) + ' ' + app::quiz_details(quiz, catalog)});
         }

@@ -35,6 +35,27 @@ TEST(Essays, hide_the_model_answer_at_first_and_keep_what_the_student_writes_and
     EXPECT_THAT(work.answers.at("timing"), testing::ElementsAre("To break ties 1 2", "", "checked", ""));
 }
 
+TEST(Essays, a_long_answer_wraps_and_is_stored_as_typed) {
+    Interface ui({.size = {393, 660}, .page = "essay=core"});
+    const float height = ui.rect_of("essay_timing").value().height;
+    std::string expected;
+    for (int i = 0; i < 4; ++i)
+        expected += "Random timeouts resolve split votes. 随机超时可以化解选票被瓜分的情况。";
+    practice_helpers::fill_field(ui, "essay_timing", expected);
+    ui.key(ImGuiKey_Enter);
+    ui.type("More");
+    ui.run_frames();
+    EXPECT_GT(ui.rect_of("essay_timing").value().height, height);
+    const auto stored = [&] {
+        return app::practice_state(ui.program().workspace()).progress.find("essays").answers.at("timing").front();
+    };
+    EXPECT_EQ(stored(), expected + "\nMore");
+    // Backspace gets past every break.
+    for (std::size_t presses = 0; presses < expected.size() && !stored().empty(); ++presses)
+        ui.key(ImGuiKey_Backspace);
+    EXPECT_EQ(stored(), "");
+}
+
 TEST(Essays, earn_a_tick_without_a_score_once_every_model_answer_is_seen) {
     Interface ui({.page = "essay=core"});
     const app::CourseItem& item = *ui.course_item();

@@ -152,9 +152,10 @@ TEST(Exam, names_the_missed_ideas_and_continue_leads_to_each_until_it_is_revised
             ui.click("practice.next");
         }
         ui.click("practice_exam.finish");
-        EXPECT_THAT(ui.program().screen_reader_text(),
-                    testing::AllOf(testing::StartsWith("Not passed: 31 of 35 right"), HasSubstr("comparing logs"),
-                                   HasSubstr("Which log is more up to date · Crashes and Byzantine faults")));
+        EXPECT_THAT(
+            ui.program().screen_reader_text(),
+            testing::AllOf(testing::StartsWith("Not passed: 31 of 35 right"), HasSubstr("Comparing logs: 0 of 3 right"),
+                           HasSubstr("Comparing logs · Crashes and Byzantine faults")));
         ui.click("practice_exam.continue");
         EXPECT_EQ(ui.course_item()->key(), "lesson=vote-refused");
         ui.apply(app::GoToStep{2});
@@ -197,7 +198,7 @@ TEST(Exam, its_overview_fits_the_screen_and_finish_asks_if_answers_are_missing) 
         ui.apply(app::OpenLink{"#exam=practice"});
         answer_correctly(ui);
         ui.choose({"practice_exam.overview", "practice_exam.finish"});
-        EXPECT_THAT(ui.program().screen_reader_text(), HasSubstr("Not answered: 34"));
+        EXPECT_THAT(ui.program().screen_reader_text(), HasSubstr("34 questions have no answer"));
         EXPECT_GT(ui.rect_of("question_1").value().y, 0);
         for (const char* id : {"question_35", "practice_exam.finish_anyway"})
             EXPECT_LT(ui.rect_of(id).value().bottom(), ImGui::GetIO().DisplaySize.y) << id;

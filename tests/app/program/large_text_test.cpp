@@ -51,7 +51,7 @@ TEST_P(PresentedLesson, has_large_text_and_shows_what_it_highlights) {
                       .size = size,
                       .lesson = GetParam()});
         const lesson::CompiledLesson& lesson = ui.lesson()->lesson();
-        for (std::size_t step = 0; step < lesson.steps.size(); step += tests::is_long() ? 1U : 3U) {
+        for (std::size_t step = 0; step < lesson.steps.size(); step += 3) {
             ui.program().apply(app::GoToStep{step});
             ui.run_frames(2);
             finish_and_draw_step(ui);

@@ -35,6 +35,8 @@ const Registration kExemptTexts([](Registry& registry) {
     // check which answer is right.
     registry.general_texts({
         "lab.predicted_nothing", "lab.predicted_right", "lab.predicted_wrong", "lecture.item_of", "lecture.page_of",
+        "course.revising_chapter", "course.revising_lesson", "practice_exam.key_idea.old-terms",
+        "practice_exam.key_idea.up-to-date",
         "course.revise", "lesson.beat_of", "lesson.position", "lesson.position_in_chapter", "practice_exam.revise",
         "lesson.outcome", "lesson.outcome_other", "lesson.outcome_right",
         "lesson.pace_automatic", "lesson.plays_until", "lesson.print_choices", "lesson.waits_for",

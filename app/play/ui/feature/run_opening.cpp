@@ -132,12 +132,14 @@ Actions open_lesson(const Workspace& workspace, lesson::CompiledLesson lesson, c
         return {std::move(*opening)};
     // A counterexample has no name, so it leaves no progress.
     const std::string name = counterexample_id(workspace.assets, file).empty() ? workspace.lessons.name_of(file) : "";
-    const std::size_t steps = lesson.steps.size();
+    if (name == file) workspace.lessons.forget(name); // the user may have changed the file
     const std::size_t saved_step = workspace.lessons.resume_step(name, lesson);
     // A finished lesson restarts from the beginning.
-    const std::size_t resumed_step = saved_step + 1 == steps ? 0 : saved_step;
+    const bool is_at_end =
+        saved_step + 1 == lesson.steps.size() ||
+        (lesson.number_of(saved_step) == lesson.last_number() && workspace.lessons.is_finished(name));
+    const std::size_t resumed_step = is_at_end ? 0 : saved_step;
     const std::size_t step = detour_step.value_or(chapter ? lesson.first_step(*chapter) : resumed_step);
-    if (name == file) workspace.lessons.forget(name); // the user may have changed the file
     Course& course = workspace.course;
     course.add_own_lesson(name);
     const CourseItem* item = name.empty() ? course.item_at(file) : course.find(item_key(kLessonKind, name));

@@ -28,10 +28,15 @@ TEST(DividedSteps, a_stored_tick_stays_and_a_new_one_needs_the_last_part) {
     std::filesystem::create_directory(folder.path() / "state");
     std::ofstream(folder.path() / "state" / "lessons.json")
         << R"({"lessons": {"possible-logs": {"beat": "conclusion", "seen": {"four-checks": 5, "odd-but-possible": 4}},
+                           "what-raft-tolerates": {"beat": "mtbf", "seen": {"majorities": 5, "crashes-not-lies": 3,
+                                                                            "safety-and-timing": 3}},
                            "five-properties": {"beat": "log-matching", "seen": {"figure-3": 3}}}})";
     Interface ui({.folder = folder.path(), .page = "place=learn"});
     const app::Course& course = ui.program().course();
     EXPECT_TRUE(course.is_done(*course.find("lesson=possible-logs")));
+    EXPECT_EQ(ui.program().workspace().lessons.resume_step("what-raft-tolerates"), 0U);
+    ui.apply(app::OpenLink{"#lesson=what-raft-tolerates"});
+    EXPECT_EQ(ui.lesson()->step(), 0U) << "a finished lesson restarts";
     ui.apply(app::OpenLink{"#lesson=five-properties"});
     EXPECT_EQ(ui.lesson()->content().id, "log-matching");
 
