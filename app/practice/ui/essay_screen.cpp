@@ -48,9 +48,10 @@ bool EssayScreen::is_finished() const {
 
 std::string EssayScreen::spoken_text() const {
     const render::Catalog& catalog = workspace().language().catalog;
-    if (!shows_model_answer())
+    if (!shows_model_answer()) {
         return question_number_text(step_ / 2 + 1, kEssayIdeas.size(), catalog) + ". " +
                catalog_text("essay." + idea());
+    }
     std::string text = catalog_text("essay." + idea() + ".answer");
     for (std::size_t number = 1; number <= kEssayPoints; ++number)
         append_spoken_line(text, catalog.get(essay_point_key(idea(), number)));
