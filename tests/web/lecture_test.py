@@ -43,7 +43,7 @@ def a_lecture_survives_a_reload_and_the_keys_of_a_clicker(page):
     page.press(Keys.ESCAPE, ".")
     page.until(lambda: page.colors((20, 20), (640, 400)) == [[0, 0, 0]] * 2, "the screen is black", looks=50)
     page.press(".", Keys.PAGE_UP, Keys.PAGE_UP, Keys.PAGE_UP)
-    page.tells("election restriction")
+    page.tells("every new leader has all committed entries")
 
 
 @test(link="#topic=lecture-45&item=1&lang=en")
