@@ -107,9 +107,14 @@ bool is_cut_short_by_action(const Slide& slide, const app::Session& session) {
     return inputs.count_until(slide.position.at + gap) > inputs.count_until(slide.position.at);
 }
 
-TEST(Replay, shows_the_stops_and_captions_that_were_seen_live) {
+// With the sanitizers, the long sweep would exceed the time limit of one shard, so the shards divide its seeds.
+constexpr std::uint32_t kSeedParts = 8;
+
+class LectureReplay : public testing::TestWithParam<std::uint32_t> {};
+
+TEST_P(LectureReplay, shows_the_stops_and_captions_that_were_seen_live) {
     std::size_t stops_before_actions = 0;
-    for (std::uint32_t seed = 0; seed < tests::run_count(40, 2000) && !HasFailure(); ++seed) {
+    for (std::uint32_t seed = GetParam(); seed < tests::run_count(40, 2000) && !HasFailure(); seed += kSeedParts) {
         SCOPED_TRACE("seed " + std::to_string(seed));
         RandomLecturer lecturer(seed);
         Interface ui(lecture_hall("place=teach"));
@@ -146,8 +151,10 @@ TEST(Replay, shows_the_stops_and_captions_that_were_seen_live) {
         for (std::size_t i = 1; i < live.size(); ++i)
             stops_before_actions += live[i - 1].position.at == live[i].position.at ? 1 : 0;
     }
-    EXPECT_GT(stops_before_actions, 100U);
+    EXPECT_GT(stops_before_actions * kSeedParts, 100U);
 }
+
+INSTANTIATE_TEST_SUITE_P(Seeds, LectureReplay, testing::Range(0U, kSeedParts));
 
 } // namespace
 } // namespace app_tests
