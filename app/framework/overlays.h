@@ -38,6 +38,11 @@ struct Notice {
     }
 };
 
+// A notice with this subject says that something was removed, and has a button that brings it back.
+struct UndoOffer {
+    Action action = Undo{};
+};
+
 std::string text_of(const Notice& notice, const render::Catalog& catalog);
 // `what` replaces {what} in the text of the key.
 Notice error_notice(std::string_view key, std::string what);

@@ -73,6 +73,24 @@ Run Run::until(BranchId branch, sim::Position position) const {
     return past;
 }
 
+Run Run::clone() const {
+    Run other(config_);
+    other.max_events_ = max_events_;
+    other.shares_backlogs_ = shares_backlogs_;
+    other.branches_.clear(); // drops the empty branch that the constructor made
+    for (BranchId id = 0; id < branches_.size(); ++id) {
+        const auto& [name, parent, forked_at, inherited, own_inputs, deleted, identity, known] = *branches_[id];
+        Branch copy{name, parent, forked_at, inherited, own_inputs, deleted, identity, std::nullopt};
+        if (known) {
+            copy.history = known->fork(known->known_until(), inputs(id));
+            copy.history->identity_ = identity;
+            copy.history->recorded_ = known->recorded_;
+        }
+        other.branches_.push_back(std::make_unique<Branch>(std::move(copy)));
+    }
+    return other;
+}
+
 void Run::add_server(raft::NodeId neighbor) {
     const raft::NodeId server = config_.options.nodes;
     config_ = sim::with_spare_server(config_);

@@ -52,6 +52,9 @@ class Run {
     // run is full.
     Run until(BranchId branch, sim::Position position) const;
 
+    // Returns a separate run with the same branches and identities. The two share the memory of what is known so far.
+    Run clone() const;
+
     // Adds a spare server to all branches, which then have the same past apart from its presence. In each partition it
     // is in the group of `neighbor`. The known parts are played again, and get new identities. See with_spare_server.
     void add_server(raft::NodeId neighbor);

@@ -108,7 +108,10 @@ void raise_notice_window(const Overlays& overlays) {
 
 NoticeContent notice_content(const Style& style, const Overlays& overlays) {
     if (!overlays.notice) return {};
-    return {text_of(*overlays.notice, style.catalog), overlays.notice->is_error};
+    NoticeContent content{text_of(*overlays.notice, style.catalog), overlays.notice->is_error};
+    if (const UndoOffer* offer = overlays.notice->about<UndoOffer>())
+        content.buttons = {{"menu.undo", "undo_removal", {DismissNotice{}, offer->action}}};
+    return content;
 }
 
 bool notice_covers_bar(const Style& style, ImVec2 window_size) {

@@ -25,7 +25,7 @@ struct NoticeContent {
     std::optional<float> progress = {}; // from 0 to 1; a card that shows progress cannot be dismissed
 };
 
-// Returns the content for the notice of the overlays, without buttons.
+// Returns the content for the notice of the overlays. Its only button is that of an UndoOffer.
 NoticeContent notice_content(const Style& style, const Overlays& overlays);
 
 struct NoticePlan {

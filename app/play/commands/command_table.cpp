@@ -258,15 +258,14 @@ Outcome open_menu(const CommandState& state) {
     return {{OpenMenu{state.view_state.selected}}};
 }
 
-// Adds a bookmark at this position, named by its time, or removes the one that is there. One that is at another
-// position of the same time moves here.
+// Adds a bookmark at this position, named by its time, or removes the one that is there. A time has only one bookmark,
+// so one that is at another position of the same time prevents both.
 Outcome bookmark(const CommandState& state) {
     if (!state.policy().has_bookmarks) return unavailable("keys.why_bookmark_led");
     const sim::Time now = state.session.now();
-    const sim::Bookmark* existing = state.session.bookmark_at(now);
-    if (existing != nullptr && state.session.is_at(existing->position()))
-        return {{SetBookmark{now, std::nullopt}, ShowNotice{{.key = "save_lesson.bookmark_removed"}}}};
-    Outcome outcome{{SetBookmark{state.session.position(), existing != nullptr ? existing->name : seconds_text(now)}}};
+    if (const sim::Bookmark* existing = state.session.bookmark_at(now))
+        return only_if(state.session.is_at(existing->position()), SetBookmark{now, {}}, "keys.why_bookmark_taken");
+    Outcome outcome{{SetBookmark{state.session.position(), seconds_text(now)}}};
     if (!outcome_of(Command::SaveLesson, state).why_not)
         outcome.actions.emplace_back(ShowNotice{{.key = "save_lesson.bookmark_set"}});
     return outcome;

@@ -139,7 +139,8 @@ class Autosave {
     std::optional<FileProblem> resume_earlier(const EarlierRun& earlier, const Session& session);
     // Call when a tab continues its run after a reload. If a file has this run, the next change replaces that file.
     void resume_if_recorded(const Session& session);
-    // Call when adding a server has changed the run's identity from `before`, so that its file is not set aside.
+    // Adding a server, and undoing that, changes the run's identity from `before`. Call this afterwards, so that the
+    // run's file is not set aside.
     void follow(const history::Identity& before, const history::Run& run);
 
     // The runs that the user can go back to, the newest first, without the current run and the offered one.

@@ -48,6 +48,15 @@ bool is_annotation(const SessionAction& action) {
     return std::holds_alternative<SetBookmark>(action) || std::holds_alternative<RenameBranch>(action);
 }
 
+bool adds_inputs(const SessionAction& action) {
+    return std::holds_alternative<ApplyInputs>(action) || std::holds_alternative<PlanRandomFaults>(action);
+}
+
+bool may_change_run(const SessionAction& action) {
+    return adds_inputs(action) || std::holds_alternative<ShowVariation>(action) ||
+           std::holds_alternative<AddServer>(action);
+}
+
 sim::Time end_with_reaction(const sim::InputSequence& inputs, sim::Time end, const sim::World& world) {
     const sim::Time last_input = inputs.empty() ? 0 : inputs.back().at;
     if (last_input < end || !sim::Capabilities(world).can_simulate()) return end;
@@ -314,67 +323,81 @@ const sim::Bookmark* Session::bookmark_at(sim::Time at) const {
     return found != bookmarks_.end() ? &*found : nullptr;
 }
 
-Session::Result Session::handle(const SetBookmark& set) {
-    const auto it = std::ranges::lower_bound(bookmarks_, set.position.at, {}, &sim::Bookmark::at);
-    const bool exists = it != bookmarks_.end() && it->at == set.position.at;
-    // An action without a name removes the bookmark.
-    const sim::Bookmark bookmark{set.position.at, set.name.value_or(""), set.position.actions};
-    const bool changes_nothing = exists ? set.name && bookmark == *it : !set.name;
-    if (changes_nothing) return {};
-    if (!set.name) {
-        bookmarks_.erase(it);
-    } else if (exists) {
-        *it = bookmark;
-    } else {
-        bookmarks_.insert(it, bookmark);
-    }
+// Call it when the edit is made, which must not have changed the current branch.
+void Session::add_undo_step(UndoHistory::Edit edit) {
+    undo_.add({.before = branch_position(), .after = branch_, .at = now_, .edit = std::move(edit)});
     ++version_;
-    return {};
+}
+
+Session::Result Session::handle(const SetBookmark& set) {
+    const sim::Time at = set.position.at;
+    std::optional<sim::Bookmark> bookmark;
+    if (set.name) bookmark = sim::Bookmark{at, *set.name, set.position.actions};
+    std::optional<sim::Bookmark> old = exchange_bookmark(bookmarks_, at, bookmark);
+    if (old == bookmark) return {};
+    if (set.continues_typing && undo_.changed_bookmark() == at && !undo_.can_redo()) {
+        ++version_;
+        return {};
+    }
+    add_undo_step(UndoHistory::BookmarkChange{at, std::move(old)});
+    if (bookmark) return {};
+    return Notice{.key = "save_lesson.bookmark_removed", .subject = UndoOffer{}};
 }
 
 // The root branch cannot be renamed, because files store no name for it.
 Session::Result Session::handle(const RenameBranch& action) {
     if (action.branch == 0 || !run_.has(action.branch) || run_.branch(action.branch).name == action.name) return {};
+    add_undo_step(UndoHistory::Renaming{action.branch, run_.branch(action.branch).name});
     run_.rename(action.branch, action.name);
-    ++version_;
     return {};
 }
 
 Session::Result Session::handle(const DeleteBranch& action) {
     if (action.branch == 0 || !run_.has(action.branch)) return {};
-    UndoHistory::Step step{
-        .before = branch_position(), .after = branch_, .at = now_, .deleted = run_.with_descendants(action.branch)};
-    const std::size_t count = step.deleted.size();
+    const std::vector<history::BranchId> deleted = run_.with_descendants(action.branch);
     // If the current branch is deleted, show the parent of the deleted subtree.
-    if (std::ranges::binary_search(step.deleted, branch_)) step.after = run_.forked_from(action.branch).value_or(0);
-    run_.mark_deleted(step.deleted);
-    undo_.add(step);
+    const bool deletes_current = std::ranges::binary_search(deleted, branch_);
+    const history::BranchId after = deletes_current ? run_.forked_from(action.branch).value_or(0) : branch_;
+    run_.mark_deleted(deleted);
+    undo_.add({.before = branch_position(), .after = after, .at = now_, .edit = UndoHistory::Deletion{deleted}});
     ++version_;
-    if (step.changes_branch()) {
+    if (deletes_current) {
         set_playing(false);
-        switch_branch(step.after);
+        switch_branch(after);
         go_to(last_position_on(branch_));
     }
-    return Notice{.key = "futures.deleted", .values = {{"count", std::to_string(count)}}};
+    return Notice{
+        .key = "futures.deleted", .values = {{"count", std::to_string(deleted.size())}}, .subject = UndoOffer{}};
+}
+
+// The bookmark may be out of view, so a notice says what undo or redo has done to it.
+Session::Result Session::notice_of_bookmark(std::optional<sim::Time> at) const {
+    if (!at) return {};
+    const sim::Bookmark* bookmark = bookmark_at(*at);
+    if (bookmark == nullptr) return Notice{.key = "save_lesson.bookmark_removed"};
+    return Notice{.key = "save_lesson.bookmark_restored", .values = {{"name", bookmark->name}}};
 }
 
 Session::Result Session::handle(Undo) {
-    if (undo_.can_undo()) show_after_undo(undo_.undo(run_));
-    return {};
+    if (!undo_.can_undo()) return {};
+    const std::optional<sim::Time> bookmark = undo_.changed_bookmark();
+    show_after_undo(undo_.undo(run_, bookmarks_));
+    return notice_of_bookmark(bookmark);
 }
 
 Session::Result Session::handle(Redo) {
-    if (undo_.can_redo()) show_after_undo(undo_.redo(run_));
-    return {};
+    if (!undo_.can_redo()) return {};
+    show_after_undo(undo_.redo(run_, bookmarks_));
+    return notice_of_bookmark(undo_.changed_bookmark());
 }
 
 Session::Result Session::handle(UndoAll) {
-    if (undo_.can_undo()) show_after_undo(undo_.undo_all(run_));
+    if (undo_.has_changed_run()) show_after_undo(undo_.undo_all(run_, bookmarks_));
     return {};
 }
 
 Session::Result Session::handle(RestoreBranch) {
-    if (undo_.has_branch_change()) show_after_undo(undo_.undo_branch(run_));
+    if (undo_.has_branch_change()) show_after_undo(undo_.undo_branch(run_, bookmarks_));
     return {};
 }
 

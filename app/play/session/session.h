@@ -28,6 +28,9 @@ namespace app {
 bool is_playback(const SessionAction& action);
 // Returns whether the action only names something (a bookmark or a branch), changing neither the time nor the run.
 bool is_annotation(const SessionAction& action);
+bool adds_inputs(const SessionAction& action);
+// Returns whether the action may change what happens in the run.
+bool may_change_run(const SessionAction& action);
 
 // Returns the time up to which a lecture or a set of slides shows a branch that has these inputs and was left at `end`.
 // If it ends with an input, the cluster gets two election timeouts to react. `world` is any world of the branch.
@@ -38,7 +41,7 @@ std::optional<Notice> random_faults_obstacle(const sim::World& world, bool is_le
 
 struct BookmarkedRun {
     history::Run run;
-    std::vector<sim::Bookmark> bookmarks = {};
+    Bookmarks bookmarks = {};
 };
 
 // A run in which all that is dated up to and including `end` has happened. See Session::past().
@@ -177,8 +180,8 @@ class Session {
     // Returns where the user left a branch, or its fork time if it was never shown.
     sim::Position last_position_on(history::BranchId branch) const;
 
-    // Sorted by time and shared by all branches.
-    const std::vector<sim::Bookmark>& bookmarks() const { return bookmarks_; }
+    // They are shared by all branches.
+    const Bookmarks& bookmarks() const { return bookmarks_; }
     // Returns the bookmark with this time, or nullptr.
     const sim::Bookmark* bookmark_at(sim::Time at) const;
 
@@ -259,7 +262,9 @@ class Session {
     void follow_time_mode(const sim::Input& input);
     void advance_before_input(const ApplyInputs& action);
     void switch_branch(history::BranchId branch);
+    void add_undo_step(UndoHistory::Edit edit);
     void show_after_undo(std::optional<BranchPosition> target);
+    Result notice_of_bookmark(std::optional<sim::Time> at) const;
     void go_to(sim::Position to, std::optional<sim::Position> rewind_to = {});
     void continue_seek();
     bool simulate_until(sim::Time until);
@@ -316,7 +321,7 @@ class Session {
     UndoHistory undo_;
     std::uint64_t version_ = 1;
     std::map<history::BranchId, sim::Position> last_position_on_;
-    std::vector<sim::Bookmark> bookmarks_;
+    Bookmarks bookmarks_;
 
     // The cache of ends_in_manual_mode().
     mutable std::pair<history::Identity, std::size_t> last_time_mode_source_; // a branch, and its number of inputs

@@ -91,8 +91,8 @@ struct ApplyInputs {
 };
 // Plans a minute of crashes, partitions and writes from now on, as one undo step, and plays it at least in real time.
 struct PlanRandomFaults {};
-// Adds a server to the run for good, unless the run has nine already. The server is not a member of the cluster, and
-// has no effect until it is asked to join.
+// Adds a server to all branches, unless the run has nine already. The server is not a member of the cluster, and has no
+// effect until it is asked to join.
 struct AddServer {};
 // Returns to the branch that was replaced when the user last applied an input in the past. In a lesson, returns to the
 // user's own branch.
@@ -116,6 +116,7 @@ struct ShowVariation { // Plays a what-if variation that the program has tried, 
 struct SetBookmark {
     sim::Position position;
     std::optional<std::string> name;
+    bool continues_typing = false; // it is undone together with the previous change of this bookmark
 };
 struct CancelSeek {}; // Stops a long seek at the time it has reached.
 struct Redo {};

@@ -144,9 +144,9 @@ Session::Result Session::handle(AddServer) {
     if (!sim::Capabilities(run_.config()).accepts_inputs()) return Notice{.key = "keys.why_told", .values = {}};
     if (world_.node_count() == raft::kMaxNodes) return {};
     if (is_resuming()) run_.at({branch_, ++now_}); // only complete moments are played again
+    add_undo_step(UndoHistory::NewServer{std::make_unique<history::Run>(run_.clone())});
     run_.add_server(sim::leader_even_if_paused(world_).value_or(0));
     checkpoints_.clear(); // they are fingerprints of the smaller cluster
-    ++version_;
     return {};
 }
 

@@ -70,7 +70,7 @@ ScreenOrProblem run_screen_for_lecture(const Workspace& workspace, OpenedFile op
 sim::Time RunScreen::end_in_lecture() const {
     const Session& session = document_.session();
     const sim::InputSequence inputs = session.run().inputs(session.branch());
-    const bool is_changed = session.undo_history().can_undo();
+    const bool is_changed = session.undo_history().has_changed_run();
     return std::max(end_, end_with_reaction(inputs, is_changed ? 0 : end_, session.world()));
 }
 
@@ -125,7 +125,7 @@ bool RunScreen::is_before_conclusion() const {
 }
 
 bool RunScreen::has_left_prepared_run() const {
-    return lecture() != nullptr && lesson() == nullptr && document_.session().undo_history().can_undo();
+    return lecture() != nullptr && lesson() == nullptr && document_.session().undo_history().has_changed_run();
 }
 
 // The class sees the title of the lecturer's own run, and not a count of the changes that have set it up.

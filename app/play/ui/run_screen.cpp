@@ -62,10 +62,6 @@ Actions play_saved_lesson(const std::string& path) {
             ShowNotice{{.key = "save_lesson.saved"}, /*yields=*/true}};
 }
 
-bool adds_inputs(const SessionAction& action) {
-    return std::holds_alternative<ApplyInputs>(action) || std::holds_alternative<PlanRandomFaults>(action);
-}
-
 bool is_comparison_pending(const PanelData& data) {
     return data.comparison != nullptr && !data.comparison->caught_up;
 }
@@ -128,8 +124,7 @@ std::string RunScreen::name() const {
 
 bool RunScreen::is_unchanged() const {
     const Session& session = document_.session();
-    return lesson() == nullptr && !session.undo_history().can_undo() && session.run().branch_count() == 1 &&
-           session.run().config().spare_servers == 0;
+    return lesson() == nullptr && !session.undo_history().can_undo() && session.run().branch_count() == 1;
 }
 
 // Returns nullopt unless a lesson or counterexample is open that comes with the program.
@@ -216,7 +211,7 @@ void RunScreen::tick(const Style& style, double seconds) {
     send_held_requests();
     const bool is_at_rest =
         !session.playing() && session.step() == nullptr && session.settled() && !ImGui::IsAnyMouseDown();
-    if (is_at_rest && !session.undo_history().can_undo()) paused_at_ = session.position();
+    if (is_at_rest && !session.undo_history().has_changed_run()) paused_at_ = session.position();
     view_state_.seeking_for = session.progress() ? view_state_.seeking_for + seconds : 0;
 }
 
@@ -523,8 +518,8 @@ void RunScreen::handle(const SessionAction& action) {
     const sim::Groups groups = sim::groups_of(session.world());
     const std::uint64_t version = session.version();
     const history::Identity run = session.run().identity(0);
-    const bool may_change_run = adds_inputs(action) || std::holds_alternative<ShowVariation>(action);
-    if (may_change_run && lecture() != nullptr && !has_left_prepared_run())
+    const int node_count = session.world().node_count();
+    if (may_change_run(action) && lecture() != nullptr && !has_left_prepared_run())
         has_prepared_steps_left_ = has_stop_before_end() || is_before_conclusion();
     std::optional<Notice> notice = document_.apply(action);
     // A lecture has a button of its own that leads back.
@@ -532,8 +527,10 @@ void RunScreen::handle(const SessionAction& action) {
     if (notice) show_notice(overlays_, std::move(*notice));
     const bool edits_inputs = adds_inputs(action) || std::holds_alternative<Undo>(action);
     if (session.branch() != branch && !edits_inputs) view_state_.held_requests.clear();
+    if (lesson() == nullptr) play_state(workspace()).autosave.follow(run, session.run());
+    // Undo has removed a server, to which any part of the view may refer.
+    if (lesson() == nullptr && session.world().node_count() < node_count) reset_for_new_screen(view_state_);
     discard_requests_of_healed_sides(view_state_, overlays_, groups, session.world());
-    if (std::holds_alternative<AddServer>(action)) play_state(workspace()).autosave.follow(run, session.run());
     sync_view();
     // In presentation mode the branch tree may be hidden, so announce the current branch.
     if (std::holds_alternative<ShowBranch>(action) && settings().presenting && document_.policy().has_branches) {

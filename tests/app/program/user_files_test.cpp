@@ -267,5 +267,15 @@ TEST(UserFiles, the_recording_of_a_lesson_continues_its_draft) {
     EXPECT_FALSE(ui.exists("continue_draft0"));
 }
 
+TEST(UserFiles, the_discarded_draft_of_a_lesson_can_be_brought_back) {
+    const TempFolder folder;
+    leave_draft_of_lesson(folder);
+    Interface ui({.folder = folder.path(), .page = "place=teach"});
+    ui.choose({"continue_draft0", "discard_draft", "undo_removal"});
+    const app::TeachingFile stored(folder.path() / "state" / "teaching.json");
+    ASSERT_EQ(stored.lessons.size(), 1U);
+    EXPECT_EQ(stored.lessons.begin()->second.title, "Week 2");
+}
+
 } // namespace
 } // namespace app_tests::practice_helpers

@@ -1,6 +1,6 @@
 #include "app/play/ui/dialogs/save_lesson_dialog.h"
 
-#include <imgui.h>
+#include <imgui_internal.h>
 
 #include <algorithm>
 
@@ -26,8 +26,11 @@ void bookmark_name_row(const Style& style, const sim::Bookmark& bookmark, const 
     ImGui::SetCursorPosX(std::max(field_x, ImGui::GetCursorPosX()));
     if (is_now && ImGui::IsWindowAppearing() && style.touch_size == 0) ImGui::SetKeyboardFocusHere();
     const std::string_view hint = style.text(is_now ? "save_lesson.now" : "save_lesson.unnamed");
-    if (const auto typed = text_field(id.c_str(), hint, step_text_of(bookmark)))
-        actions.emplace_back(SetBookmark{bookmark.position(), typed->empty() ? seconds_text(bookmark.at) : *typed});
+    const bool continues_typing = ImGui::GetCurrentContext()->ActiveIdHasBeenEditedBefore;
+    if (const auto typed = text_field(id.c_str(), hint, step_text_of(bookmark))) {
+        const std::string name = typed->empty() ? seconds_text(bookmark.at) : *typed;
+        actions.emplace_back(SetBookmark{bookmark.position(), name, continues_typing});
+    }
     if (lesson::count_characters(bookmark.name) > lesson::kMaxTextLength)
         prose(style, style.text("save_lesson.too_long"), style.theme.trouble_text, kSmall);
 }
@@ -74,8 +77,11 @@ void save_lesson_dialog(const Style& style, const DialogContext& context, Action
     if (!draft.key.empty()) {
         const std::string discard = style.imgui_label("save_lesson.discard", "discard_draft");
         continue_row(style, discard);
-        if (ImGui::Button(discard.c_str()))
-            actions.insert(actions.end(), {RemoveLessonDraft{}, ShowDialog{Dialog::None}});
+        if (ImGui::Button(discard.c_str())) {
+            const Notice discarded{.key = "save_lesson.discarded",
+                                   .subject = UndoOffer{StoreLessonDraft{{}, draft.title}}};
+            actions.insert(actions.end(), {RemoveLessonDraft{}, ShowDialog{Dialog::None}, ShowNotice{discarded}});
+        }
     }
     end_dialog();
 }

@@ -56,7 +56,7 @@ void bookmark_items(const Style& style, const RunContext& context, sim::Time at,
             ImGui::CloseCurrentPopup();
         }
     }
-    const char* key = at == context.session.now() ? visible_shortcut(style, key_label(Command::Bookmark)) : nullptr;
+    const char* key = context.session.is_at(position) ? visible_shortcut(style, key_label(Command::Bookmark)) : nullptr;
     if (existing != nullptr &&
         ImGui::MenuItem(style.imgui_label("menu.remove_bookmark", "remove_bookmark").c_str(), key)) {
         actions.emplace_back(SetBookmark{at, {}});

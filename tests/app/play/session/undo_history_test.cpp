@@ -125,6 +125,126 @@ TEST(Undo, agrees_with_a_reference_model) {
     }
 }
 
+// Returns what the user has made of the run. Undo leaves the branches that it has undone, so these do not count.
+auto work_in(const Session& session) {
+    return std::tuple(session.run().config(), app_tests::inputs_of(session), session.bookmarks());
+}
+
+void apply_random_edit(Session& session, sim::Random& random) {
+    const sim::Time bookmark_time = random.between(1, 3) * 70 * kMs;
+    const auto branch = static_cast<history::BranchId>(random.between(0, 5));
+    const auto last_node = static_cast<raft::NodeId>(session.world().node_count() - 1);
+    const std::string name = std::to_string(session.version());
+    const std::vector<app::SessionAction> edits{
+        app::SetBookmark{bookmark_time, name},
+        app::SetBookmark{bookmark_time, std::nullopt},
+        app::RenameBranch{branch, name},
+        app::DeleteBranch{branch},
+        app::AddServer{},
+        app::ApplyInputs{sim::Kill{last_node}},
+        app::ApplyInputs{sim::Request{1, last_node, {raft::Op::Add, 1}}},
+    };
+    session.apply(edits[static_cast<std::size_t>(random.between(0, std::ssize(edits) - 1))]);
+}
+
+TEST(Undo, restores_the_work_after_any_mix_of_inputs_bookmarks_names_deletions_and_servers) {
+    for (std::uint64_t seed = 0; seed < 40; ++seed) {
+        SCOPED_TRACE(seed);
+        sim::Random random(seed);
+        Session session = paused_default_session();
+        std::vector states{work_in(session)};
+        std::size_t current = 0;
+        for (int step = 0; step < 60; ++step) {
+            const std::int64_t choice = random.between(0, 9);
+            const std::uint64_t version = session.version();
+            if (choice < 1) {
+                session.apply(app::GoTo{random.between(0, 5) * 100 * kMs});
+            } else if (choice < 5) {
+                apply_random_edit(session, random);
+                if (session.version() == version) continue;
+                states.resize(++current);
+                states.push_back(work_in(session));
+            } else if (choice < 8) {
+                if (current > 0) --current;
+                session.apply(app::Undo{});
+            } else {
+                if (current + 1 < states.size()) ++current;
+                session.apply(app::Redo{});
+            }
+            ASSERT_EQ(work_in(session), states[current]) << step;
+            history::Run reference(session.run().config(), app_tests::inputs_of(session));
+            ASSERT_EQ(sim::digest(session.world()), sim::digest(reference.at(session.now()))) << step;
+            const auto read = file::read_scenario(file::write_scenario(session.scenario()));
+            ASSERT_TRUE(std::holds_alternative<file::Scenario>(read)) << std::get<file::Problem>(read).message;
+        }
+    }
+}
+
+TEST(Undo, brings_back_the_name_of_a_future) {
+    Session session = paused_default_session();
+    apply_at(session, 600, sim::Kill{1});
+    apply_at(session, 300, sim::Kill{2});
+    session.apply(app::RenameBranch{1, "Without C"});
+    session.apply(app::RenameBranch{1, ""});
+    session.apply(app::Undo{});
+    EXPECT_EQ(session.run().branch(1).name, "Without C");
+    session.apply(app::Redo{});
+    EXPECT_EQ(session.run().branch(1).name, "");
+}
+
+TEST(Undo, removes_an_added_server_from_the_screen_and_the_recording) {
+    app_tests::Interface ui;
+    ui.pause_at(600 * kMs);
+    ui.apply(app::ApplyInputs{sim::Kill{0}});
+    const auto before = work_in(ui.session());
+    ui.press("Shift J");
+    ui.press("W"); // a question about the new server
+    ASSERT_EQ(ui.world().node_count(), 6);
+    ui.press("Ctrl Z");
+    EXPECT_EQ(work_in(ui.session()), before);
+    EXPECT_FALSE(ui.view_state().question);
+    EXPECT_EQ(ui.autosave().writer().load_last().value().config.options.nodes, 5);
+    EXPECT_TRUE(ui.autosave().earlier().empty()) << "it is still the same run";
+    ui.press("Ctrl Y");
+    EXPECT_EQ(ui.world().node_count(), 6);
+}
+
+TEST(Undo, brings_back_a_bookmark_with_its_text) {
+    const sim::Bookmark named{400 * kMs, "The leader is down: who notices first?"};
+    app_tests::Interface ui({.scenario = {.inputs = {{named.at, sim::Kill{2}}}, .bookmarks = {named}}});
+    ui.pause_at(named.at);
+    ui.apply(app::GoTo{{named.at, 0}});
+    ui.press("B");
+    EXPECT_EQ(ui.session().bookmarks(), app::Bookmarks{named}) << "a bookmark after the crash does not move before it";
+    EXPECT_EQ(app_tests::notice_of(ui), "keys.why_bookmark_taken");
+
+    ui.press("→");
+    ui.press("B");
+    EXPECT_TRUE(ui.session().bookmarks().empty());
+    ui.press("Ctrl Z");
+    EXPECT_EQ(ui.session().bookmarks(), app::Bookmarks{named});
+    EXPECT_EQ(ui.autosave().writer().load_last().value().bookmarks, app::Bookmarks{named});
+    ui.press("B");
+    ui.click("undo_removal");
+    EXPECT_EQ(ui.session().bookmarks(), app::Bookmarks{named});
+}
+
+TEST(Undo, takes_back_the_typed_name_of_a_bookmark_at_once) {
+    app_tests::Interface ui;
+    ui.pause_at(400 * kMs);
+    for (const char* name : {"First", "Second"}) {
+        ui.press("Shift B");
+        ui.press("Ctrl A");
+        ui.type(name);
+        ui.click("back_to_run");
+        EXPECT_EQ(ui.session().bookmarks().at(0).name, name);
+    }
+    ui.press("Ctrl Z");
+    EXPECT_EQ(ui.session().bookmarks().at(0).name, "First");
+    ui.press("Ctrl Z");
+    EXPECT_TRUE(ui.session().bookmarks().empty());
+}
+
 TEST(Undo, works_by_keyboard) {
     app_tests::Interface ui;
     ui.pause_at(500 * kMs);
