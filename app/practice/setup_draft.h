@@ -1,6 +1,8 @@
 // The fields of the set-up screen, persisted across launches.
 #pragma once
 
+#include <deque>
+
 #include "app/framework/shared_file.h"
 #include "app/practice/setup_form.h"
 
@@ -14,6 +16,13 @@ class SetupDraft final : public SharedFile {
 
     SetupForm form;
     std::string text; // see SetupEditor::text()
+
+    // The fields before each of the latest changes, for undo. They outlive the screen, but are not persisted.
+    struct Earlier {
+        SetupForm form;
+        std::string text;
+    };
+    std::deque<Earlier> earlier;
 
   private:
     nlohmann::json to_json() const override;

@@ -148,13 +148,35 @@ void ExperimentScreen::tick(const Style& /*style*/, double seconds) {
     if (is_at_rest_) parameters_at_rest_ = view_parameters(lab_.experiment(), lab_.view());
 }
 
+void ExperimentScreen::show(const ShowView& next) {
+    lab_.show(next.view);
+    is_at_rest_ = false;
+    if (next.fits_axis) keeps_axis_ = false;
+    if (part_ == Part::Prediction) part_ = Part::Settings;
+}
+
+void ExperimentScreen::keep_for_undo(Notice notice, Actions& consequences) {
+    earlier_views_.push_back(lab_.view());
+    notice.subject = UndoOffer{};
+    consequences.emplace_back(ShowNotice{std::move(notice)});
+}
+
 bool ExperimentScreen::apply(const Action& action, Actions& consequences) {
     const lab::Experiment& experiment = lab_.experiment();
-    if (const auto* show = action.get_if<ShowView>()) {
-        lab_.show(show->view);
-        is_at_rest_ = false;
-        if (show->fits_axis) keeps_axis_ = false;
-        if (part_ == Part::Prediction) part_ = Part::Settings;
+    if (const auto* next = action.get_if<ShowView>()) {
+        const auto removed = std::ranges::count_if(lab_.view().kept, [&](const lab::Settings& curve) {
+            return std::ranges::count(next->view.kept, curve) == 0;
+        });
+        if (removed > 0)
+            keep_for_undo({.key = "lab.curves_removed", .values = {{"count", std::to_string(removed)}}}, consequences);
+        show(*next);
+    } else if (action.is<ResetSettings>()) {
+        keep_for_undo({.key = "lab.was_reset"}, consequences);
+        show({.view = first_view(experiment), .fits_axis = true});
+    } else if (action.is<Undo>() && !earlier_views_.empty()) {
+        show({.view = earlier_views_.back(), .fits_axis = true});
+        earlier_views_.pop_back();
+        consequences.emplace_back(DismissNotice{});
     } else if (const auto* predict = action.get_if<Predict>()) {
         prediction_ = *predict;
         part_ = Part::Trial;
@@ -239,7 +261,7 @@ void ExperimentScreen::menu_items(const Style& style, const WindowContext& conte
     const lab::Experiment& experiment = lab_.experiment();
     menu_rows(
         style,
-        {{style.imgui_label("lab.reset", "reset"), ShowView{.view = first_view(experiment), .fits_axis = true}},
+        {{style.imgui_label("lab.reset", "reset"), ResetSettings{}},
          {style.imgui_label("lab.save_file", "save_file"), OfferTextFile{experiment.id + ".json", experiment.text}}},
         actions);
     const Topic* all = context.course.topic("experiments");

@@ -50,6 +50,7 @@ class ExperimentScreen final : public Screen,
         LabView view;
         bool fits_axis = false; // fits the axis to this view alone; see keeps_axis_
     };
+    struct ResetSettings : ScreenAction {};
     struct Predict : ScreenAction {
         std::optional<std::size_t> choice; // nullopt: only reveal the answer
     };
@@ -63,6 +64,8 @@ class ExperimentScreen final : public Screen,
     std::string result_text() const;
     std::vector<std::string> notes() const;
     void skip_to(Part part);
+    void show(const ShowView& next);
+    void keep_for_undo(Notice notice, Actions& consequences);
     void select(const TrialId& trial, Actions& actions) const;
 
     void draw_prediction(const Style& style, Actions& actions) const;
@@ -83,7 +86,8 @@ class ExperimentScreen final : public Screen,
     Laboratory lab_;
     const CourseItem* item_;
     Part part_;
-    std::optional<Predict> prediction_; // once it is made
+    std::optional<Predict> prediction_;  // once it is made
+    std::vector<LabView> earlier_views_; // before each reset, and each removal of a kept curve
 
     // The screen is at rest unless a slider is dragged or trials are running. Only then does the address change.
     bool is_at_rest_ = false;

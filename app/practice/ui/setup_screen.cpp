@@ -1,6 +1,6 @@
 #include "app/practice/ui/setup_screen.h"
 
-#include <imgui.h>
+#include <imgui_internal.h>
 
 #include <algorithm>
 #include <cmath>
@@ -82,6 +82,23 @@ lesson::CompiledLesson SetupScreen::lesson_of_run(LogsRun which) const {
                              languages);
 }
 
+void SetupScreen::keep_for_undo() {
+    constexpr std::size_t kMaxUndoSteps = 100;
+    if (std::exchange(has_edited_field_, active_field_ != 0)) return;
+    auto& earlier = practice_state(workspace()).setup.earlier;
+    earlier.push_back({editor_.form(), editor_.text()});
+    if (earlier.size() > kMaxUndoSteps) earlier.pop_front();
+}
+
+void SetupScreen::undo() {
+    auto& earlier = practice_state(workspace()).setup.earlier;
+    if (earlier.empty()) return;
+    editor_ = SetupEditor(std::move(earlier.back().form), std::move(earlier.back().text));
+    earlier.pop_back();
+    if (editor_.needs_typing()) view_.shows_text = true;
+    store_draft();
+}
+
 void SetupScreen::store_draft() const {
     SetupDraft& draft = practice_state(workspace()).setup;
     draft.form = editor_.form();
@@ -91,12 +108,16 @@ void SetupScreen::store_draft() const {
 
 bool SetupScreen::handle(const Action& action, Actions& consequences) {
     if (const auto* fields = action.get_if<EditSetup>()) {
+        keep_for_undo();
         editor_.edit(fields->form);
         store_draft();
     } else if (const auto* typed = action.get_if<EditLogs>()) {
+        keep_for_undo();
         editor_.edit(typed->text);
         if (editor_.needs_typing()) view_.shows_text = true;
         store_draft();
+    } else if (action.is<Undo>()) {
+        undo();
     } else if (const auto* pasted = action.get_if<OpenPastedText>()) {
         consequences.emplace_back(EditLogs{{}, pasted->text});
     } else if (const auto* select = action.get_if<SelectLogEntry>()) {
@@ -164,10 +185,14 @@ void SetupScreen::draw_page(const PageContext& context) {
         action_button(context,
                       {.key = "exam.start", .is_enabled = editor_.can_start(), .is_primary = true, .begins_row = true},
                       StartSetup{});
+        action_button(context, {.key = "menu.undo", .is_enabled = !practice_state(workspace()).setup.earlier.empty()},
+                      Undo{});
     };
     Panes panes{.picture = {}, .panel = panel, .buttons = buttons, .panel_share = 0.57F};
     if (has_ring_pane) panes.picture = picture;
     draw_panes(style, "logs", panes);
+    if (active_field_ != ImGui::GetActiveID()) has_edited_field_ = false;
+    active_field_ = ImGui::GetActiveID();
     // The edit comes first, because an action of this frame may leave the screen.
     if (fields.form() != editor_.form()) context.actions.insert(context.actions.begin(), EditSetup{{}, fields.form()});
 }

@@ -21,12 +21,17 @@ class SetupScreen final : public PageScreen, public Animated {
   private:
     void draw_page(const PageContext& context) override;
     bool handle(const Action& action, Actions& consequences) override;
+    void keep_for_undo();
+    void undo();
     void store_draft() const;
     lesson::CompiledLesson lesson_of_run(LogsRun which) const;
     void draw_ring(const Style& style, float height);
 
     SetupEditor editor_;
     SetupView view_;
+    // All that is typed during one visit to a field is undone together.
+    ImGuiID active_field_ = 0;
+    bool has_edited_field_ = false;
     render::LayoutCache layout_;
 };
 

@@ -1,6 +1,7 @@
 // A situation and the fields of its set-up outlast the program.
 #include <gmock/gmock.h>
 
+#include "app/practice/setup_draft.h"
 #include "app/practice/ui/setup_screen.h"
 #include "tests/app/practice/practice_helpers.h"
 
@@ -75,6 +76,30 @@ TEST(KeptSituation, keeps_a_field_that_cannot_be_read_and_forgets_all_after_clea
     Interface ui(next_launch(folder));
     EXPECT_FALSE(ui.overlays().notice);
     EXPECT_EQ(open_setup(ui).form(), app::SetupForm());
+}
+
+TEST(KeptSituation, comes_back_with_undo_after_clear_a_paste_or_typing) {
+    const TempFolder folder;
+    Interface ui(next_launch(folder));
+    const app::SetupEditor& first_visit = open_setup(ui);
+    fill_field(ui, "log_A", "1 1 2");
+    fill_field(ui, "log_B", "1 3");
+    ui.click_at({2, 500}); // leaves the field
+    const app::SetupForm typed = first_visit.form();
+    ui.apply(app::OpenPastedText{"S1: 4\nS2: 4 5\nS3: 4"});
+    ui.choose({"exam.clear", "back"});
+
+    const app::SetupEditor& editor = open_setup(ui);
+    ASSERT_EQ(editor.form(), app::SetupForm());
+    ui.click("menu.undo");
+    EXPECT_EQ(editor.text(), "S1: 4\nS2: 4 5\nS3: 4");
+    EXPECT_EQ(editor.form().nodes[1].log, "4 5");
+    ui.press("Ctrl Z");
+    EXPECT_EQ(editor.form(), typed);
+    EXPECT_EQ(app::SetupDraft(folder.path() / "state" / "setup.json").form, typed);
+    ui.press("Ctrl Z");
+    EXPECT_EQ(editor.form().nodes[0].log, "1 1 2");
+    EXPECT_EQ(editor.form().nodes[1].log, "") << "all that was typed in the field";
 }
 
 TEST(KeptSituation, is_any_run_that_differs_from_the_default_before_its_first_input) {

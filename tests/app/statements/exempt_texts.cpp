@@ -29,7 +29,7 @@ const Registration kExemptTexts([](Registry& registry) {
         "error.no_blank_page", "error.paste", "error.recording", "error.save", "error.set_aside", "error.settings", "error.storage", "error.unsound",
         "file.replaces", "film.hint", "film.lasts", "film.lasts_longer", "film.no_name", "film.records", "slides.saving", "slides.saved", "slides.saved_among_others",
         "futures.deleted", "save_lesson.bookmark_restored", "gesture.held", "keys.why_select", "lab.refused",
-        "lab.refused_cluster", "lab.refused_fixed", "lab.refused_timers", "setup.empty", "setup.no_number",
+        "lab.curves_removed", "lab.refused_cluster", "lab.refused_fixed", "lab.refused_timers", "setup.empty", "setup.no_number",
         "setup.no_time", "setup.order", "setup.out_of_range", "until.gives_up", "until.no_entry", "until.problem"});
     // About the user's progress, answers and score. The tests of lessons, experiments and challenges
     // check which answer is right.

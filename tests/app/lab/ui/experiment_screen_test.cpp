@@ -47,6 +47,20 @@ TEST(ExperimentScreen, counts_as_work_until_the_trials_are_done) {
     EXPECT_FALSE(ui.program().is_working()) << "a run that plays keeps vsync, and stops in a minimised window";
 }
 
+TEST(ExperimentScreen, undo_brings_back_cleared_curves_and_reset_settings) {
+    Interface ui({.page = "place=lab"});
+    open_experiment(ui, "failover&election=150-200&keep=election:150-155&trials=100");
+    const app::LabView view = lab_of(ui).view();
+    ui.choose({"clear"});
+    EXPECT_TRUE(lab_of(ui).view().kept.empty());
+    ui.click("undo_removal");
+    EXPECT_EQ(lab_of(ui).view(), view);
+    ui.choose({"title_menu", "reset"});
+    EXPECT_NE(lab_of(ui).view(), view);
+    ui.press("Ctrl Z");
+    EXPECT_EQ(lab_of(ui).view(), view);
+}
+
 TEST(ExperimentScreen, four_clicks_lead_from_home_to_a_run_that_shows_why_150_to_155_is_bad) {
     Interface ui({.size = {1280, 720}, .page = "place=learn"});
     ui.choose({"place_lab", "lab=failover", "predict2"});
