@@ -91,6 +91,26 @@ def two_tabs_on_a_plain_http_site_keep_both_runs(page):
     page.has_stored('"pause"', "last.1.json")
 
 
+@test(link="#scenario=story&at=300")
+def two_tabs_that_store_at_the_same_instant_keep_both_runs(page):
+    first, address = page.browser.current_window_handle, page.browser.current_url.split("#")[0]
+    page.browser.switch_to.new_window("tab")
+    page.open(address + "?second#scenario=story&at=300")
+    second = page.browser.current_window_handle
+    # This tab stores nothing until the test lets it, and so has not yet read the other's run when it records its own.
+    page.ask("""window.own_transaction = IDBDatabase.prototype.transaction;
+        IDBDatabase.prototype.transaction = () => { throw new Error("busy"); }""")
+    page.press("3", "z")
+    page.settles()
+    page.browser.switch_to.window(first)
+    page.press("2", "k")
+    page.has_stored('"kill"')
+    page.browser.switch_to.window(second)
+    page.ask("IDBDatabase.prototype.transaction = own_transaction")
+    page.has_stored('"pause"', "last.1.json")
+    page.has_stored('"kill"')
+
+
 @test()
 def a_reloaded_tab_shows_its_own_run(page):
     browser, tabs = page.browser, {}

@@ -245,6 +245,9 @@ EMSCRIPTEN_KEEPALIVE void raftarium_go(Page* page, const char* link, int visit) 
 // Called when another tab has changed a file, and when the browser begins or ceases to store the program's files.
 EMSCRIPTEN_KEEPALIVE void raftarium_storage_changed(Page* page, bool is_failing) {
     page->program().storage().set_is_volatile(is_failing);
+    const app::Workspace& workspace = page->program().workspace();
+    if (const auto problem = app::play_state(workspace).autosave.restore_if_overwritten(app::last_session(workspace)))
+        show_error(page, app::error_notice("error.recording", problem->message));
     page->wake();
 }
 

@@ -155,10 +155,11 @@ const storage = (() => {
     const names = reads_all ? [...new Set([...all_names(), ...stored_names])] : all_names().filter(has_own_change);
     const stored = await Promise.all(names.map((name) => result_of(files.get(name))));
     const written = new Map();
+    let has_adopted = false;
     names.forEach((name, i) => {
       if (!is_same(stored[i], known.get(name)?.entry)) {
         adopt(name, stored[i]);
-        program.update(is_failing);
+        has_adopted = true;
       }
       if (!has_own_change(name)) return;
       const entry = read_entry(name);
@@ -166,6 +167,7 @@ const storage = (() => {
       else files.delete(name);
       written.set(name, { entry, version: version_of(name) });
     });
+    if (has_adopted) program.update(is_failing); // only now, because a renamed file arrives as two changes
     return written;
   }
 
@@ -213,7 +215,7 @@ const storage = (() => {
     // Reads the stored files. If that fails, nothing is written either, so that what is stored stays as it is.
     load,
     // Call when the program runs. `merge(path, base, own, stored)` returns the merged text, or "" if that file cannot be
-    // merged. `update(is_failing)` is called when a file has arrived, and when storing begins or ceases to fail.
+    // merged. `update(is_failing)` is called when files have arrived, and when storing begins or ceases to fail.
     connect,
     // Call after each frame. Stores the files that have changed, and keeps trying if that fails.
     sync,

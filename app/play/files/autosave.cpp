@@ -296,9 +296,12 @@ std::error_code set_aside(const std::filesystem::path& autosave) {
 
 } // namespace
 
-Autosave::Autosave(std::filesystem::path file, bool offer_last_run)
-    : writer_(std::move(file)), own_status_(os::status_of(writer_.file().string())) {
-    if (offer_last_run) offered_ = writer_.load_last();
+Autosave::Autosave(std::filesystem::path file, bool offer_last_run) : writer_(std::move(file)) {
+    // If a run was set aside for one that could not be written, there is no autosave file, and that run is the last.
+    const std::vector<EarlierRun> runs = earlier_runs(writer_.file(), /*include_autosave=*/true);
+    if (runs.empty()) return;
+    own_status_ = os::status_of(runs.front().path);
+    if (offer_last_run) offered_ = AutosaveFile(runs.front().path).load_last();
 }
 
 void Autosave::refresh_earlier(const Session& session) {
@@ -340,6 +343,14 @@ void Autosave::resume_if_recorded(const Session& session) {
 
 void Autosave::follow(const history::Identity& before, const history::Run& run) {
     if (run_ == before) run_ = run.identity(0);
+}
+
+std::optional<FileProblem> Autosave::restore_if_overwritten(const Session& session) {
+    if (!records(session) || version_ == restored_version_) return std::nullopt;
+    const auto is_own = [&](const EarlierRun& run) { return is_own_file(run.path); };
+    if (std::ranges::any_of(earlier_runs(writer_.file(), /*include_autosave=*/true), is_own)) return std::nullopt;
+    restored_version_ = version_;
+    return report_once(write(session.scenario()));
 }
 
 std::optional<FileProblem> Autosave::close(const Session& session) {

@@ -127,6 +127,10 @@ class Autosave {
     void save_soon() { has_pending_write_ = true; }
     bool has_pending_write() const { return has_pending_write_; }
 
+    // Records the run again if no file holds it any more, as when two tabs have stored their runs at the same instant.
+    // It does that once after each change, so that more tabs than there are files do not push each other out for ever.
+    std::optional<FileProblem> restore_if_overwritten(const Session& session);
+
     // Call on exit. Saves the time at which the user left the run. Does nothing if this run was never saved.
     std::optional<FileProblem> close(const Session& session);
     // Returns whether the file holds this session's run.
@@ -165,7 +169,8 @@ class Autosave {
     history::Identity run_; // identifies the saved run; default: the file is from the last session
     std::optional<file::Scenario> offered_;
     history::Identity inputs_identity_;
-    std::uint64_t version_ = 0; // of that input sequence, at the last save
+    std::uint64_t version_ = 0;          // of that input sequence, at the last save
+    std::uint64_t restored_version_ = 0; // see restore_if_overwritten()
     bool has_pending_write_ = false;
     bool problem_reported_ = false;
 };

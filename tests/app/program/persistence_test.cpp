@@ -7,6 +7,7 @@
 #include "app/play/commands/cluster_commands.h"
 #include "app/play/files/autosave.h"
 #include "app/system/file_system.h"
+#include "tests/app/full_disk.h"
 #include "tests/app/interface.h"
 #include "tests/milliseconds.h"
 
@@ -244,6 +245,29 @@ TEST(AutosaveFile, write_error_is_reported_once_and_the_run_continues) {
     ui.click("dismiss");
     ui.key(ImGuiKey_K);
     EXPECT_FALSE(ui.overlays().notice);
+}
+
+TEST(AutosaveFile, old_run_is_offered_if_the_next_one_could_not_be_written) {
+    const app_tests::TempFolder folder;
+    const app_tests::Setup setup{
+        .scenario = app_tests::quiet_scenario(), .offers_last_run = true, .folder = folder.path()};
+    const std::vector<sim::TimedInput> old_inputs{{600 * kMs, sim::Kill{1}}};
+    {
+        Interface ui(setup);
+        ui.pause_at(600 * kMs);
+        ui.apply(app::ApplyInputs{sim::Kill{1}});
+    }
+    {
+        Interface ui(setup);
+        const app_tests::FullDisk full(0);
+        ui.apply(app::ApplyInputs{sim::Kill{2}});
+        ui.program().close();
+    }
+    Interface ui(setup);
+    ui.choose({"place_learn", "continue_last"});
+    EXPECT_EQ(app_tests::inputs_of(ui.session()), old_inputs);
+    EXPECT_EQ(autosaved_scenario(ui).inputs, old_inputs);
+    EXPECT_TRUE(ui.autosave().earlier().empty()) << "the run is kept once";
 }
 
 TEST(AutosaveFile, continued_run_has_its_scenario_title_in_every_language) {

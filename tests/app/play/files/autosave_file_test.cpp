@@ -13,6 +13,7 @@
 
 #include "app/play/files/autosave.h"
 #include "raft/file/scenario/input_json.h"
+#include "tests/app/full_disk.h"
 #include "tests/app/interface.h"
 #include "tests/milliseconds.h"
 #include "tests/sweep.h"
@@ -208,33 +209,12 @@ TEST_F(AutosaveFileTest, other_json_is_not_repaired_into_an_autosave) {
     EXPECT_FALSE(app::read_autosave("\n\n\n\n\n\n"));
 }
 
-// Limits the size of files while this object lives. A write beyond the limit is cut short, as on a full disk.
-class FullDisk {
-  public:
-    explicit FullDisk(std::size_t max_size) {
-        ::getrlimit(RLIMIT_FSIZE, &before_);
-        handler_ = std::signal(SIGXFSZ, SIG_IGN);
-        const rlimit limit{.rlim_cur = max_size, .rlim_max = before_.rlim_max};
-        ::setrlimit(RLIMIT_FSIZE, &limit);
-    }
-    FullDisk(const FullDisk&) = delete;
-    FullDisk& operator=(const FullDisk&) = delete;
-    ~FullDisk() {
-        ::setrlimit(RLIMIT_FSIZE, &before_);
-        std::signal(SIGXFSZ, handler_);
-    }
-
-  private:
-    rlimit before_{};
-    void (*handler_)(int) = SIG_DFL;
-};
-
 TEST_F(AutosaveFileTest, is_unchanged_on_a_full_disk_and_grows_again_once_there_is_space) {
     for (std::size_t space = 0; space < 40; space += 3) {
         save(3);
         const std::string before = app_tests::read_text_file(file);
         {
-            const FullDisk disk(before.size() + space);
+            const app_tests::FullDisk disk(before.size() + space);
             EXPECT_FALSE(append(3));
             EXPECT_EQ(app_tests::read_text_file(file).substr(before.find("\"nodes\"")),
                       before.substr(before.find("\"nodes\"")));
