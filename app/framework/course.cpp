@@ -194,9 +194,18 @@ void Course::add_core_path() {
 }
 
 void Course::add_own_lesson(const std::string& name) {
-    if (find(item_key(kLessonKind, name)) != nullptr) return;
+    if (topic_of(find(item_key(kLessonKind, name))) != nullptr) return;
     const LibraryLesson* lesson = workspace_->lessons.find(name);
     if (lesson != nullptr) add_own(add_item({kLessonKind, name}), lesson->topic);
+}
+
+void Course::remove_own_lesson(const std::string& name) {
+    const CourseItem* item = find(item_key(kLessonKind, name));
+    for (Topic& list : topics_) {
+        for (Topic::Section& section : list.sections)
+            std::erase(section.items, item);
+        std::erase_if(list.sections, [](const Topic::Section& section) { return section.items.empty(); });
+    }
 }
 
 // Appends an item that no topic has to "own", and to the topic that its file names.

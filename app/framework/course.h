@@ -91,6 +91,8 @@ class Course {
 
     // Adds a lesson, by its name in the library, unless the course has it.
     void add_own_lesson(const std::string& name);
+    // Takes such a lesson out of all topics. Pointers to its item stay valid.
+    void remove_own_lesson(const std::string& name);
 
     // Reads the questions on the first call, which keeps startup fast.
     const Faq& faq() const;

@@ -8,11 +8,13 @@
 #include <nlohmann/json.hpp>
 
 #include "app/framework/lesson_parts.h"
+#include "app/framework/user_files.h"
 #include "app/framework/user_json.h"
 #include "app/framework/web_page.h"
 #include "app/system/assets.h"
 #include "app/system/file_system.h"
 #include "raft/lesson/lesson_json.h"
+#include "raft/practice/assignment.h"
 
 namespace app {
 namespace {
@@ -192,7 +194,43 @@ bool LessonLibrary::has(std::string_view name) const {
 std::string LessonLibrary::name_of(const std::string& path) const {
     const std::string name = std::filesystem::path(path).stem().string();
     std::error_code error;
-    return std::filesystem::equivalent(file_of_lesson(assets_, name), path, error) ? name : path;
+    if (std::filesystem::equivalent(file_of_lesson(assets_, name), path, error)) return name;
+    if (!std::filesystem::is_regular_file(path, error)) return path;
+    // The progress may spell the path in another way.
+    for (const auto& [known, position] : progress_.positions()) {
+        if (std::filesystem::equivalent(known, path, error)) return known;
+    }
+    return absolute_path(path);
+}
+
+std::string LessonLibrary::keep_copy(const std::string& path) const {
+    if (is_copy(path) || path.starts_with((assets_ / "").string())) return path;
+    const auto read = read_text_file(path);
+    const auto* text = std::get_if<std::string>(&read);
+    if (text == nullptr) return path;
+    const std::optional<WebPageContent> page = read_web_page(*text);
+    const WebPageContent content = lesson_page_content("", page ? page->text : *text, path);
+    const std::string stem =
+        (copies_folder() / std::to_string(practice::hash_of_text(0, content.text)) / std::filesystem::path(path).stem())
+            .string();
+    for (const auto& [ending, translation] : content.translations) {
+        if (write_user_file(stem + ending, translation)) return path;
+    }
+    return write_user_file(stem + ".json", content.text) ? path : stem + ".json";
+}
+
+bool LessonLibrary::is_copy(const std::string& name) const {
+    return std::filesystem::path(name).parent_path().parent_path() == copies_folder();
+}
+
+void LessonLibrary::remove_copy(const std::string& name) {
+    std::error_code ignored;
+    for (const std::filesystem::path& translation : translations_of(name))
+        std::filesystem::remove(translation, ignored);
+    std::filesystem::remove(name, ignored);
+    forget(name);
+    progress_.remove(name);
+    sync();
 }
 
 bool LessonLibrary::is_finished(std::string_view name) const {

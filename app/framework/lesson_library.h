@@ -67,6 +67,8 @@ class LessonProgress {
     // Records that the user is at this step. Returns whether anything changed.
     bool record_step(std::string_view lesson, const lesson::CompiledLesson& compiled, std::size_t step);
 
+    void remove(const std::string& lesson) { positions_.erase(lesson); }
+
     // Skips invalid parts, because a damaged file must not prevent the program from starting.
     static LessonProgress read(const nlohmann::json& root);
     nlohmann::json write() const;
@@ -131,8 +133,16 @@ class LessonLibrary final : public SharedFile {
     // Returns whether a lesson of this name comes with the program.
     bool has(std::string_view name) const;
 
-    // The key of a lesson in the progress: its name if it comes with the program, else its path.
+    // The key of a lesson in the progress: its name if it comes with the program, else a path of its file.
     std::string name_of(const std::string& path) const;
+
+    // A browser forgets the files that the user has opened, so the library keeps copies of such lessons beside the
+    // progress. This returns the path of the copy, which has the translations too. Lessons that differ get different
+    // copies. It returns `path` if that lasts already, or if no copy can be written.
+    std::string keep_copy(const std::string& path) const;
+    bool is_copy(const std::string& name) const;
+    // Deletes a copy, and the user's progress in it.
+    void remove_copy(const std::string& name);
 
     // Returns whether the user has reached the end of every chapter.
     bool is_finished(std::string_view name) const;
@@ -152,6 +162,8 @@ class LessonLibrary final : public SharedFile {
     nlohmann::json to_json() const override;
     void load(const nlohmann::json& root) override { progress_ = LessonProgress::read(root); }
     nlohmann::json merge(const JsonVersions& root) const override;
+
+    std::filesystem::path copies_folder() const { return path().parent_path() / "lessons"; }
 
     std::filesystem::path assets_;
     mutable std::map<std::string, std::optional<LibraryLesson>> lessons_;

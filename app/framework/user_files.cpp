@@ -14,6 +14,14 @@ constexpr const char* kFiles = "files";
 
 } // namespace
 
+std::string absolute_path(const std::string& path) {
+    // The C++ library does not know that a network path of Windows is absolute.
+    if (path.starts_with(R"(\\)")) return path;
+    std::error_code error;
+    const std::filesystem::path absolute = std::filesystem::absolute(path, error);
+    return error ? path : absolute.lexically_normal().string();
+}
+
 SavedFile::SavedFile(const std::string& path, std::uint64_t version) {
     if (path.empty() || path == "-") return;
     path_ = path;
@@ -64,11 +72,7 @@ void RecentFiles::refresh() {
 
 std::optional<FileProblem> RecentFiles::add(const std::string& path) {
     sync(); // a merge would put the newest files of other windows last
-    std::error_code error;
-    // The C++ library does not know that a network path of Windows is absolute.
-    const std::string absolute =
-        path.starts_with(R"(\\)") ? path : std::filesystem::absolute(path, error).lexically_normal().string();
-    if (error) return std::nullopt;
+    const std::string absolute = absolute_path(path);
     std::erase(paths_, absolute);
     paths_.insert(paths_.begin(), absolute);
     if (paths_.size() > kMaxRecentFiles) paths_.resize(kMaxRecentFiles);

@@ -16,6 +16,9 @@
 
 namespace app {
 
+// Returns a path that names the same file when the program starts in another folder.
+std::string absolute_path(const std::string& path);
+
 // The user's file for the current run: the one that it was opened from or saved to.
 class SavedFile {
   public:

@@ -6,7 +6,7 @@ import tempfile
 
 from selenium.webdriver.common.keys import Keys
 
-from one_file_test import download_web_page
+from one_file_test import download, download_web_page, press, reads, shows
 from practice_test import drop
 from promise import test
 
@@ -145,6 +145,56 @@ def a_reloaded_run_is_at_the_same_moment(page):
     page.reload()
     page.until(lambda: page.state()[0] == moment, "the moment is the same")
     assert '"kill"' in page.state()[1]
+
+
+def lesson_file(title):
+    beats = [{"id": name, "text": f"Step {name} of {title}."} for name in ("one", "two", "three")]
+    return json.dumps({"raftarium": 1, "languages": ["en"], "title": title,
+                       "chapters": [{"title": "All", "world": {}, "beats": beats}]}).encode()
+
+
+@test(link="#place=teach&lang=en", firefox=True)
+def own_lessons_with_one_file_name_are_kept_until_they_are_removed(page):
+    for title in "Monday", "Tuesday":
+        drop(page, {"lesson.json": lesson_file(title)})
+        page.tells(f"Step one of {title}")
+    page.press(Keys.ENTER)
+    page.has_stored('"two"', "lessons.json")
+    teach = page.browser.current_url.split("#")[0] + "?{}#place=teach"
+    page.open(teach.format("second"))
+    press(page, "Tuesday")
+    page.tells("Step two of Tuesday")
+    press(page, "Back")
+    press(page, "Monday")
+    page.tells("Step one of Monday")
+    for label in "Monday", "Remove from your lessons", "Delete it permanently":
+        press(page, label)
+    reads(page, "Tuesday")
+    assert not shows(page, "Monday")
+    page.ask("return storage.sync()")
+    page.rests()
+    page.open(teach.format("third"))
+    reads(page, "Tuesday")
+    assert not shows(page, "Monday")
+
+
+@test(link="#scenario=story&at=600&lang=en")
+def a_lesson_that_was_made_from_a_run_is_kept(page):
+    for label in "Menu", "File", "Save this run as a lesson":
+        press(page, label)
+    page.press(*"hello")
+    download(page, "Save and play")
+    page.tells("hello")
+    page.has_stored("/lessons/", "lessons.json")
+    page.open(page.browser.current_url.split("#")[0] + "?again#place=teach")
+    press(page, "My lesson")
+    page.tells("hello")
+
+
+@test(link="#place=teach&lang=en", keeps=False)
+def an_own_lesson_says_that_it_is_not_kept(page):
+    drop(page, {"lesson.json": lesson_file("Monday")})
+    page.notes("cannot store the lesson")
 
 
 @test(link="#scenario=story&at=300")

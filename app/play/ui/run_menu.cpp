@@ -101,4 +101,9 @@ void run_menu_items(const Style& style, const RunContext& context, std::span<con
         menu_heading(style, std::string(style.text("app.seed")) + " " + std::to_string(config.seed));
 }
 
+void remove_lesson_item(const Style& style, Actions& actions) {
+    submenu_of_rows(style, style.imgui_label("lesson.remove", "remove_lesson"),
+                    {{style.imgui_label("lecture.delete_for_good", "delete_for_good"), RemoveOwnLesson{}}}, actions);
+}
+
 } // namespace app

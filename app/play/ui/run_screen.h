@@ -42,6 +42,7 @@ class RunScreen final : public Screen, public ShowsRun, public Animated, public 
     ScreenLayout draw(const Style& style, const WindowContext& window, Actions& actions) override;
     void menu_items(const Style& style, const WindowContext& window, Actions& actions) const override {
         run_menu_items(style, context(window), offered_commands(workspace(), "play"), actions);
+        if (workspace().lessons.is_copy(document_.origin().name)) remove_lesson_item(style, actions);
     }
     bool apply(const Action& action, Actions& consequences) override;
 

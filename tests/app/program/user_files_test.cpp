@@ -267,6 +267,15 @@ TEST(UserFiles, the_recording_of_a_lesson_continues_its_draft) {
     EXPECT_FALSE(ui.exists("continue_draft0"));
 }
 
+TEST(UserFiles, a_lesson_that_was_opened_by_a_relative_path_is_listed_in_any_folder) {
+    const TempFolder folder;
+    const std::filesystem::path file = folder.path() / "mine.json";
+    std::filesystem::copy_file(assets() / "lessons" / "vote-refused.json", file);
+    Interface({.folder = folder.path()}).apply(app::OpenFile{std::filesystem::relative(file).string()});
+    const app::LessonLibrary lessons(assets(), folder.path() / "state" / "lessons.json");
+    EXPECT_THAT(lessons.names(), testing::Contains(file.string()));
+}
+
 TEST(UserFiles, the_discarded_draft_of_a_lesson_can_be_brought_back) {
     const TempFolder folder;
     leave_draft_of_lesson(folder);

@@ -126,6 +126,8 @@ bool PlayService::apply(const Style& style, const Action& action, Actions& conse
         next = open_detour(workspace_, detour->link);
     } else if (const auto* page = action.get_if<ShowPage>(); page && page->parameter.starts_with(kLinePrefix)) {
         next = open_code_line(workspace_, page->parameter.substr(kLinePrefix.size()));
+    } else if (action.is<RemoveOwnLesson>()) {
+        next = remove_lesson(workspace_, document().origin().name);
     } else if (const auto* play = action.get_if<OpenPlay>()) {
         next = open_play(workspace_, play->run_before_reload);
     } else if (const auto* recent = action.get_if<AddRecentFile>()) {

@@ -126,13 +126,14 @@ Notice notice_of_defects(const std::vector<lesson::Defect>& defects) {
 }
 
 // `detour_step` is where the lesson opens as a detour; see OpenDetour.
-Actions open_lesson(const Workspace& workspace, lesson::CompiledLesson lesson, const std::string& file,
+Actions open_lesson(const Workspace& workspace, lesson::CompiledLesson lesson, std::string file,
                     std::optional<std::size_t> chapter, std::optional<std::size_t> detour_step = {}) {
     if (auto opening = find_opening(workspace.features, &FileTypes::from_lesson, workspace, lesson.lesson, file))
         return {std::move(*opening)};
+    if (workspace.platform.downloads_files) file = workspace.lessons.keep_copy(file);
     // A counterexample has no name, so it leaves no progress.
     const std::string name = counterexample_id(workspace.assets, file).empty() ? workspace.lessons.name_of(file) : "";
-    if (name == file) workspace.lessons.forget(name); // the user may have changed the file
+    if (!workspace.lessons.has(name)) workspace.lessons.forget(name); // the user may have changed the file
     const std::size_t saved_step = workspace.lessons.resume_step(name, lesson);
     // A finished lesson restarts from the beginning.
     const bool is_at_end =
@@ -150,6 +151,8 @@ Actions open_lesson(const Workspace& workspace, lesson::CompiledLesson lesson, c
     Actions actions{PushScreen{screen}, GoToStep{step, /*may_ask=*/!detour_step}};
     if (const std::vector<lesson::Defect>& defects = screen->lesson()->lesson().defects; !defects.empty()) {
         actions.emplace_back(ShowNotice{notice_of_defects(defects)});
+    } else if (workspace.lessons.is_copy(name) && workspace.storage.is_failing()) {
+        actions.emplace_back(ShowNotice{{.is_error = true, .key = "error.browser_keeps_no_lesson"}});
     } else if (!chapter && !detour_step && step > 0) {
         const Notice resumed{.key = "lesson.goes_on", .values = {}, .subject = LessonResumed{}};
         actions.emplace_back(ShowNotice{resumed, /*yields=*/true});
@@ -165,10 +168,11 @@ bool is_shipped_file(const Workspace& workspace, const std::string& path) {
             if (key.task_file != nullptr && key.task_file(workspace.assets).string() == path) return true;
         }
     }
-    // The course also has the user's own lessons. Their names in the library are their paths.
+    // The course also has the user's own lessons.
     const CourseItem* item = workspace.course.item_at(path);
     if (item != nullptr && item->kind != kLessonKind) return true;
-    return workspace.lessons.name_of(path) != path || !play_state(workspace).scenarios.id_of(path).empty();
+    return workspace.lessons.has(workspace.lessons.name_of(path)) ||
+           !play_state(workspace).scenarios.id_of(path).empty();
 }
 
 // Adds the actions that bring what a link has opened to its tab, step, moment and question.
@@ -280,6 +284,12 @@ Actions open_detour(const Workspace& workspace, std::string_view link) {
     auto* lesson = opened != nullptr ? std::get_if<lesson::CompiledLesson>(&opened->opened) : nullptr;
     if (lesson == nullptr || !opened->step) return follow_link(workspace, link, nullptr);
     return open_lesson(workspace, std::move(*lesson), opened->path, {}, opened->step);
+}
+
+Actions remove_lesson(const Workspace& workspace, const std::string& name) {
+    workspace.lessons.remove_copy(name);
+    workspace.course.remove_own_lesson(name);
+    return {GoBack{}};
 }
 
 Actions open_code_line(const Workspace& workspace, const std::string& id) {

@@ -26,6 +26,8 @@ Actions follow_link(const Workspace& workspace, std::string_view text, const Run
 Actions show_opened(const Workspace& workspace, OpenedFile opened, const std::string& path,
                     std::optional<std::size_t> chapter);
 Actions open_detour(const Workspace& workspace, std::string_view link);
+// Deletes the library's copy of the open lesson, and leaves its screen.
+Actions remove_lesson(const Workspace& workspace, const std::string& name);
 // Opens a run in which a node of a default cluster executes the line, and the Code tab.
 Actions open_code_line(const Workspace& workspace, const std::string& id);
 void add_recent_file(const Workspace& workspace, const std::string& path);
