@@ -18,16 +18,32 @@ std::string first_id_of(const LecturePlan& plan) {
     return std::string(kOwnPlanPrefix) + std::to_string(practice::hash_of_text(0, write_plan(plan)) % 100'000'000);
 }
 
+bool PlanLibrary::has_been(const std::string& id, const std::string& version) const {
+    if (id == version || id.starts_with(version + '-')) return true;
+    const auto opened = opened_versions_.find(id);
+    return opened != opened_versions_.end() && std::ranges::count(opened->second, version) > 0;
+}
+
 std::string PlanLibrary::add(const LecturePlan& plan) {
-    for (const auto& [id, known] : plans_) {
-        if (known == plan) return id;
-    }
-    std::string id = first_id_of(plan);
-    for (int number = 2; plans_.contains(id); ++number)
-        id = first_id_of(plan) + '-' + std::to_string(number);
+    const std::string version = first_id_of(plan);
+    const auto equal = std::ranges::find_if(plans_, [&](const auto& known) { return known.second == plan; });
+    std::string id = equal != plans_.end() ? equal->first : version;
+    for (int number = 2; equal == plans_.end() && plans_.contains(id); ++number)
+        id = version + '-' + std::to_string(number);
     plans_[id] = plan;
+    if (!has_been(id, version)) opened_versions_[id].push_back(version);
     sync();
     return id;
+}
+
+std::vector<std::string> PlanLibrary::changed_versions_of(const LecturePlan& plan) const {
+    if (plan == LecturePlan{}) return {}; // every new plan begins so
+    const std::string version = first_id_of(plan);
+    std::vector<std::string> ids;
+    for (const auto& [id, known] : plans_) {
+        if (has_been(id, version) && known != plan) ids.push_back(id);
+    }
+    return ids;
 }
 
 void PlanLibrary::replace(const std::string& id, LecturePlan plan) {
@@ -37,11 +53,12 @@ void PlanLibrary::replace(const std::string& id, LecturePlan plan) {
 
 void PlanLibrary::remove(const std::string& id) {
     plans_.erase(id);
+    opened_versions_.erase(id);
     sync();
 }
 
 nlohmann::json PlanLibrary::to_json() const {
-    nlohmann::json root{{"plans", nlohmann::json::object()}};
+    nlohmann::json root{{"plans", nlohmann::json::object()}, {"opened", opened_versions_}};
     for (const auto& [id, plan] : plans_)
         root["plans"][id] = write_plan(plan);
     return root;
@@ -53,6 +70,9 @@ void PlanLibrary::load(const nlohmann::json& root) {
         auto read = text.is_string() ? read_plan(text.get<std::string>()) : std::nullopt;
         if (auto* plan = read ? std::get_if<LecturePlan>(&*read) : nullptr) plans_[id] = std::move(*plan);
     }
+    opened_versions_.clear();
+    for (const auto& [id, versions] : member_of(root, "opened").items())
+        opened_versions_[id] = strings_in(versions);
 }
 
 nlohmann::json PlanLibrary::merge(const JsonVersions& root) const {

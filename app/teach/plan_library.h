@@ -23,15 +23,21 @@ class PlanLibrary final : public SharedFile {
     const std::map<std::string, LecturePlan>& plans() const { return plans_; } // by id
     // Returns the plan's id. If the library has an equal plan, it adds nothing and returns the id of that one.
     std::string add(const LecturePlan& plan);
+    // Returns the ids of the plans that were equal to this one when they were added or opened, and have changed since.
+    std::vector<std::string> changed_versions_of(const LecturePlan& plan) const;
     void replace(const std::string& id, LecturePlan plan);
     void remove(const std::string& id);
 
   private:
+    // `version` is a result of first_id_of().
+    bool has_been(const std::string& id, const std::string& version) const;
     nlohmann::json to_json() const override;
     void load(const nlohmann::json& root) override;
     nlohmann::json merge(const JsonVersions& root) const override;
 
     std::map<std::string, LecturePlan> plans_;
+    // Maps a plan's id to first_id_of() each version that was opened from outside, except the one that gave it its id.
+    std::map<std::string, std::vector<std::string>> opened_versions_;
 };
 
 // Finds one of the lecturer's own plans, or a shipped one.

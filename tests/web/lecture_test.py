@@ -5,7 +5,7 @@ import tempfile
 
 from selenium.webdriver.common.keys import Keys
 
-from one_file_test import download, open_from_disk, press
+from one_file_test import download, open_from_disk, press, reads, shows
 from practice_test import drop
 from promise import test
 
@@ -82,3 +82,19 @@ def a_shared_plan_survives_a_reload_even_if_the_browser_stores_nothing(page):
         open_from_disk(page, folder, html)
         press(page, "Start the lecture")
         reload_at_the_question(page)
+
+
+@test(link="#place=teach&lang=en")
+def a_saved_page_offers_the_plan_that_was_changed_in_it(page):
+    drop(page, {"plan.json": PLAN})
+    html = download(page, "Save as a web page")
+    with tempfile.TemporaryDirectory() as folder:
+        open_from_disk(page, folder, html)
+        for label in "Change the plan", "Remove from the plan":
+            press(page, label)
+        page.has_stored('items\\": []', "plans.json")
+        page.browser.get("about:blank")
+        open_from_disk(page, folder, html)
+        reads(page, "Make E the leader")
+        press(page, "You have changed this plan")
+        page.until(lambda: not shows(page, "Make E the leader"), "the changed plan is open")

@@ -28,6 +28,11 @@ struct ChangePlan : ScreenAction {
 
 // --- The state ---
 
+void PlanScreen::enter() {
+    editor_->reload();
+    changed_versions_ = workspace().shared.get<PlanLibrary>().changed_versions_of(plan());
+}
+
 std::string PlanScreen::heading() const {
     return editor_->is_own() ? title_of(plan(), workspace()) : catalog_text("topic." + editor_->id());
 }
@@ -94,6 +99,19 @@ void PlanScreen::draw_page(const PageContext& context) {
     }
 }
 
+// A file, a link or a web page cannot hold the changes that were made to its plan, so its page leads to them.
+void PlanScreen::draw_changed_versions(const PageContext& context) const {
+    const auto& plans = workspace().shared.get<PlanLibrary>().plans();
+    for (const std::string& id : changed_versions_) {
+        const auto changed = plans.find(id);
+        if (changed == plans.end()) continue; // another window has deleted it
+        const std::string text =
+            context.style.catalog.fill("lecture.changed_version", {{"title", title_of(changed->second, workspace())}});
+        if (list_row(context.style, {.id = "changed_" + id, .text = text, .remark = "▸", .is_highlighted = true}))
+            context.actions.emplace_back(ShowTopic{id});
+    }
+}
+
 void PlanScreen::draw_problems(const Style& style) {
     if (checked_plan_ != plan() || checked_language_ != workspace().settings.language) {
         checked_plan_ = plan();
@@ -108,6 +126,7 @@ void PlanScreen::draw_timetable(const PageContext& context) {
     const Style& style = context.style;
     const std::vector<PlanItem>& items = plan().items;
     title_text(style, heading());
+    draw_changed_versions(context);
     text_wrapped(style.text("lecture.about"), style.theme.muted_text);
     draw_problems(style);
     ImGui::Spacing();

@@ -25,7 +25,7 @@ class PlanScreen final : public PageScreen, public HasOwnCommands {
     std::string spoken_text() const override { return heading(); }
     ShareLink link() const override;
     std::string address() const override;
-    void enter() override { editor_->reload(); }
+    void enter() override;
     bool is_obsolete() const override { return editor_->is_deleted(); }
     bool needs_persistent_storage() const override { return is_editing_; }
     std::optional<StorageWarning> storage_warning() const override;
@@ -37,6 +37,7 @@ class PlanScreen final : public PageScreen, public HasOwnCommands {
     void draw_page(const PageContext& context) override;
     bool handle(const Action& action, Actions& consequences) override;
     std::string heading() const;
+    void draw_changed_versions(const PageContext& context) const;
     void draw_problems(const Style& style);
     void draw_timetable(const PageContext& context);
     void draw_form(const PageContext& context);
@@ -45,6 +46,7 @@ class PlanScreen final : public PageScreen, public HasOwnCommands {
 
     std::shared_ptr<PlanEditor> editor_;
     bool is_editing_;
+    std::vector<std::string> changed_versions_; // of the plan as it was when the screen was entered; see PlanLibrary
     // Finding the problems opens each item, so they are kept for as long as the plan and the language stay the same.
     LecturePlan checked_plan_;
     std::string checked_language_;

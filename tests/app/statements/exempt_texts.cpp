@@ -12,7 +12,7 @@ const Registration kExemptTexts([](Registry& registry) {
         "box.rule", "box.section_of_thesis", "break.card_of_fault", "break.card_of_mistake", "break.card_of_rule",
         "break.title_of_fault", "break.title_of_mistake", "break.title_of_rule", "break.title_of_several",
         "course.again", "course.continue", "course.continue_at", "course.minutes", "course.minutes_left",
-        "course.to_topic", "lecture.copy_of", "lecture.broken_item", "lecture.length", "hand.does", "hand.does.finger",
+        "course.to_topic", "lecture.changed_version", "lecture.copy_of", "lecture.broken_item", "lecture.length", "hand.does", "hand.does.finger",
         "help.language", "kind.breaks.next", "kind.challenge.next", "kind.exam.next", "kind.lab.next", "kind.lesson.next",
         "kind.essay.next", "kind.question.next", "kind.recap.next", "kind.scenario.next", "kind.trace.next", "setup.name"});
     // Commands, and questions to the user. They name their objects, and claim nothing about them.

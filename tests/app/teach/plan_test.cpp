@@ -40,6 +40,32 @@ TEST(LecturePlan, a_changed_copy_is_kept_beside_the_original) {
     EXPECT_EQ(ui.overlays().notice.value().key, "lecture.unknown_plan");
 }
 
+TEST(LecturePlan, its_file_offers_the_version_that_was_changed_since) {
+    const TempFolder author;
+    const TempFolder colleague;
+    std::string file;
+    {
+        Interface ui({.folder = author.path(), .page = "topic=lecture-45"});
+        ui.choose({"lecture.edit_copy", "remove1"});
+        file = ui.program().link().run;
+    }
+    for (const TempFolder* folder : {&author, &colleague}) {
+        std::string id;
+        {
+            Interface ui({.folder = folder->path()});
+            ui.apply(app::OpenPastedText{file});
+            id = ui.program().workspace().shared.get<app::PlanLibrary>().plans().begin()->first;
+            EXPECT_FALSE(ui.exists("changed_" + id));
+            ui.choose({"lecture.edit", "remove1"});
+        }
+        Interface ui({.folder = folder->path()});
+        ui.apply(app::OpenPastedText{file});
+        EXPECT_EQ(open_plan(ui).items.size(), 4U);
+        ui.click("changed_" + id);
+        EXPECT_EQ(open_plan(ui).items.size(), 3U);
+    }
+}
+
 TEST(LecturePlan, a_run_of_the_lecturers_own_plays_the_same_for_the_class) {
     Interface lecturer(lecture_hall("place=teach"));
     lecturer.choose({"teach.new_plan", "lecture.add", "lecture.from_play"});
