@@ -120,6 +120,24 @@ def a_film_whose_encoder_fails_is_reported_and_not_saved(page):
     assert not page.ask("return Boolean(window.saved)")
 
 
+@test(link=LINK)
+def a_film_whose_graphics_are_lost_is_reported_and_not_saved(page):
+    open_dialog(page)
+    page.ask("""window.graphics = canvas.getContext("webgl2").getExtension("WEBGL_lose_context");
+        const encode = VideoEncoder.prototype.encode;
+        VideoEncoder.prototype.encode = function (...values) {
+            VideoEncoder.prototype.encode = encode;
+            graphics.loseContext();
+            encode.apply(this, values);
+        }""")
+    move_to(page, "Record", Keys.TAB)
+    page.press(Keys.ENTER)
+    page.until(lambda: page.ask("return document.getElementById('lost').open"), "the page says why it stands still")
+    page.ask("graphics.restoreContext()")
+    page.notes("reset its graphics")
+    assert not page.ask("return Boolean(window.saved) || document.getElementById('lost').open")
+
+
 @test(link="#scenario=first-election&at=0&lang=en")
 def the_steps_are_downloaded_as_a_zip_file_of_pictures(page):
     page.ask("""const create = URL.createObjectURL;

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "app/platform/pixels.h"
+#include "app/platform/web/script.h"
 
 #pragma clang diagnostic ignored "-Wextra-semi" // the macro EM_JS ends with a semicolon of its own
 
@@ -54,6 +55,7 @@ class PageFilm : public FilmWriter {
     std::optional<std::string> add(std::span<const render::Scene> scenes) override {
         painter_->paint(scenes);
         const render::Image image = painter_->image();
+        if (auto error = context_.error()) return error;
         raftarium_add_picture(image.pixels.data(), static_cast<int>(image.pixels.size()));
         return encoder_error();
     }
@@ -68,6 +70,7 @@ class PageFilm : public FilmWriter {
   private:
     std::unique_ptr<PixelPainter> painter_;
     std::string path_;
+    script::ContextWatch context_;
 };
 
 } // namespace

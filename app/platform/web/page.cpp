@@ -35,13 +35,21 @@ std::string spoken_name(const AccessibleNode& control, const render::Catalog& ca
     return control.value.empty() || control.is_field() ? control.name : control.name + ": " + control.value;
 }
 
+std::variant<PictureBytes, std::string> paint_picture_in_page(std::span<const render::Scene> scenes, int width,
+                                                              int height, render::Color background) {
+    const script::ContextWatch context;
+    auto picture = paint_picture(scenes, width, height, background);
+    if (auto error = context.error()) return std::move(*error);
+    return picture;
+}
+
 } // namespace
 
 std::variant<std::unique_ptr<Page>, std::string> Page::open(const StartupRequest& request) {
     auto prepared = prepare_startup(request);
     if (auto* error = std::get_if<std::string>(&prepared)) return std::move(*error);
     auto& startup = std::get<Startup>(prepared);
-    startup.platform.paint_png = paint_picture;
+    startup.platform.paint_png = paint_picture_in_page;
     startup.platform.film_writer_factory = film_in_page;
     startup.platform.film_kinds = film_kinds_in_page;
     startup.platform.open_desktop_dialog = script::open_file_dialog;

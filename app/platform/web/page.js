@@ -254,6 +254,8 @@ const services = {
   probeEncoders: () => films.probe(() => send_event("redraw")),
   fetchBlankPage: () => setTimeout(fetch_blank_page), // not during a frame of the program
   persist: () => storage.persist(),
+  // The event of a loss during a frame comes only after that frame.
+  contextLosses: () => context_losses + Number(!lost && raftarium.GL.currentContext.GLctx.isContextLost()),
   // Moves the hidden text field, where an input method shows its candidates. On a phone it stays, or the page would scroll.
   placeTextCursor(x, y, height) {
     const pixels = (length) => (by_finger.matches ? "" : length / (devicePixelRatio || 1) + "px");
@@ -463,6 +465,22 @@ function remember_answers(context) {
   }
 }
 
+// A browser may take the WebGL context away, as when the graphics driver restarts. It need not give it back.
+let context_losses = 0;
+function listen_to_context() {
+  const message = document.getElementById("lost");
+  canvas.addEventListener("webglcontextlost", (event) => {
+    event.preventDefault();
+    ++context_losses;
+    translate(message);
+    message.open = lost = true;
+  });
+  canvas.addEventListener("webglcontextrestored", () => {
+    message.open = lost = false;
+    send_event("context_restored");
+  });
+}
+
 // --- start ------------------------------------------------------------------------------------------------------------
 
 // The Chinese fonts are as large as the program, and most readers never need them. Until they have loaded, the browser draws the glyphs.
@@ -478,8 +496,7 @@ function load_fonts_for(language) {
 
 async function start() {
   if (!window.CompressionStream) return complain("This browser is too old: Chrome 92, Firefox 113, Safari 16.4 or newer is needed.");
-  canvas.addEventListener("webglcontextlost", (event) => { event.preventDefault(); lost = true; });
-  canvas.addEventListener("webglcontextrestored", () => { lost = false; if (page) send_event("context_restored"); });
+  listen_to_context();
   // index.html has begun with it; the program gets the same context.
   if (!stage_context()) {
     program_files.catch(() => {}); // they are not needed

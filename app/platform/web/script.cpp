@@ -17,6 +17,7 @@ EM_JS(void, raftarium_place_text_cursor, (float x, float y, float height),
       { Module.page.placeTextCursor(x, y, height); });
 EM_JS(void, raftarium_fetch_blank_page, (), { Module.page.fetchBlankPage(); });
 EM_JS(void, raftarium_persist, (), { Module.page.persist(); });
+EM_JS(int, raftarium_context_losses, (), { return Module.page.contextLosses(); });
 EM_JS(bool, raftarium_has_full_screen, (), { return Boolean(document.fullscreenEnabled); });
 EM_JS(bool, raftarium_has_reading_pages, (), { return Module.page.hasReadingPages(); });
 EM_JS(void, raftarium_full_screen, (), { Module.page.fullScreen(); });
@@ -97,6 +98,13 @@ void connect_input_method() {
 
 void request_persistent_storage() {
     raftarium_persist();
+}
+
+ContextWatch::ContextWatch() : losses_(raftarium_context_losses()) {}
+
+std::optional<std::string> ContextWatch::error() const {
+    if (raftarium_context_losses() == losses_) return std::nullopt;
+    return "the browser has reset its graphics, expected them to last; try again";
 }
 
 bool has_full_screen() {

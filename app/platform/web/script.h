@@ -21,6 +21,17 @@ bool open_copied();
 void connect_input_method();
 // Asks the browser not to delete the page's stored files. It may refuse.
 void request_persistent_storage();
+// Notices if the browser takes the WebGL context away. Pictures that are painted with its framebuffers are then black,
+// even after it has been restored.
+class ContextWatch {
+  public:
+    ContextWatch();
+    // Returns a message fragment if that has happened since the object was made.
+    std::optional<std::string> error() const;
+
+  private:
+    int losses_;
+};
 // False on an iPhone, and in a frame that is not allowed to fill the screen.
 bool has_full_screen();
 void toggle_full_screen();
