@@ -350,7 +350,10 @@ std::optional<FileProblem> Autosave::restore_if_overwritten(const Session& sessi
     const auto is_own = [&](const EarlierRun& run) { return is_own_file(run.path); };
     if (std::ranges::any_of(earlier_runs(writer_.file(), /*include_autosave=*/true), is_own)) return std::nullopt;
     restored_version_ = version_;
-    return report_once(write(session.scenario()));
+    const file::Scenario scenario = session.scenario();
+    const std::optional<file::Scenario> last = writer_.load_last();
+    if (last && is_same_run(*last, scenario)) return std::nullopt; // another tab has resumed it
+    return report_once(write(scenario));
 }
 
 std::optional<FileProblem> Autosave::close(const Session& session) {
