@@ -1,14 +1,41 @@
 #include "app/play/files/document.h"
 
+#include <nlohmann/json.hpp>
+
 #include <utility>
 
 #include "app/play/lesson/lesson_focus.h"
+#include "raft/core/foreign_command.h"
 #include "raft/core/reflection.h"
 
 namespace app {
+namespace {
+
+// A file that someone has written by hand may have comments, or commands of which the run keeps only the beginning.
+bool has_more_than_run(const std::string& path, const file::Scenario& scenario) {
+    constexpr std::size_t kMaxHandWrittenSize = std::size_t{256} << 10U;
+    if (std::error_code error; !std::filesystem::is_regular_file(path, error)) return false;
+    const auto read = read_text_file(path, kMaxHandWrittenSize);
+    const auto* text = std::get_if<std::string>(&read);
+    if (text == nullptr) return false;
+    for (const raft::Disk& disk : scenario.config.disks) {
+        for (raft::Index index = 1; index <= disk.log.last_index(); ++index) {
+            const raft::Command& command = disk.log.at(index).command;
+            if (command.op != raft::Op::Other) continue;
+            const std::string kept = raft::foreign_command_text(command);
+            if (kept.ends_with("…") && text->find(kept) == std::string::npos) return true;
+        }
+    }
+    return !nlohmann::json::accept(*text);
+}
+
+} // namespace
 
 Document::Document(const file::Scenario& scenario, Origin origin, double speed)
-    : origin_(std::move(origin)), session_(scenario), user_file_(user_path(), session_.version()) {
+    : origin_(std::move(origin)),
+      session_(scenario),
+      user_file_(user_path(), session_.version()),
+      file_has_more_than_run_(has_more_than_run(saved_file(), scenario)) {
     session_.apply(SetSpeed{speed});
 }
 
@@ -77,7 +104,13 @@ void Document::leave_lesson() {
 void Document::saved_as(std::string path) {
     if (lesson_) return;
     user_file_ = SavedFile(path, session_.version());
+    file_has_more_than_run_ = false;
     origin_ = {.file = std::move(path), .name = {}};
+}
+
+std::string_view Document::reason_to_confirm_saving() const {
+    if (user_file_.is_changed_externally()) return "app.changed_meanwhile";
+    return file_has_more_than_run_ ? "app.written_by_hand" : "";
 }
 
 std::string Document::suggested_path(Dialog dialog, const std::filesystem::path& fallback_folder) const {

@@ -67,10 +67,10 @@ class Document {
 
     // The user's file from which the run was opened or to which it was saved; may be empty.
     const std::string& saved_file() const { return user_file_.path(); }
-    // Like saved_file(), but empty if another program has changed the file since it was opened or saved.
-    std::string replaceable_file() const {
-        return user_file_.is_changed_externally() ? std::string() : user_file_.path();
-    }
+    // Returns the catalog key of the reason why saving must ask before it replaces that file, or an empty text.
+    std::string_view reason_to_confirm_saving() const;
+    // Like saved_file(), but empty if there is such a reason.
+    std::string replaceable_file() const { return reason_to_confirm_saving().empty() ? saved_file() : std::string(); }
     bool has_unsaved_changes() const { return user_file_.is_outdated(session_.version()); }
 
     // Returns the path that a file dialog proposes. `fallback_folder` is used if the document has no user file.
@@ -84,6 +84,7 @@ class Document {
     Origin origin_;
     Session session_;
     SavedFile user_file_;
+    bool file_has_more_than_run_ = false;
     std::optional<LessonPlayer> lesson_;
     lesson::Texts last_lesson_title_;
     LessonDraft lesson_draft_;

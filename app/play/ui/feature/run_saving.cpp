@@ -39,9 +39,8 @@ Actions save_run(const Workspace& workspace) {
     const std::string path = document.replaceable_file();
     if (!path.empty() && !workspace.platform.downloads_files) return save_run_as(workspace, path);
     Actions actions{ShowDialog{Dialog::Save}};
-    const bool has_file_changed_meanwhile = path.empty() && !document.saved_file().empty();
-    if (has_file_changed_meanwhile)
-        actions.emplace_back(ShowNotice{{.key = "app.changed_meanwhile", .values = {{"path", document.saved_file()}}}});
+    if (const std::string_view reason = document.reason_to_confirm_saving(); !reason.empty())
+        actions.emplace_back(ShowNotice{{.key = std::string(reason), .values = {{"path", document.saved_file()}}}});
     return actions;
 }
 

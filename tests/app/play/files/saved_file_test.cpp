@@ -56,6 +56,26 @@ TEST(Save, does_not_overwrite_changes_of_another_program) {
     EXPECT_NE(app_tests::read_text_file(path).find("raftarium"), std::string::npos);
 }
 
+TEST(Save, asks_once_before_it_drops_comments_or_shortens_commands) {
+    for (const std::string text :
+         {"{ \"raftarium\": 9 // for week 3\n}",
+          R"({"raftarium": 9, "nodes": 1, "disks": {"A": {"log": [{"term": 1, "command": "put key value"}]}}})"}) {
+        Interface ui;
+        const auto path = ui.folder() / "mine.json";
+        std::ofstream(path) << text;
+        ui.apply(app::OpenFile{path.string()});
+        ui.press("Ctrl S");
+        EXPECT_EQ(ui.overlays().notice.value().key, "app.written_by_hand");
+        ui.key(ImGuiKey_Enter);
+        EXPECT_EQ(app_tests::read_text_file(path), text);
+        ui.key(ImGuiKey_Enter);
+        EXPECT_NE(app_tests::read_text_file(path), text);
+        ui.apply(app::OpenFile{path.string()});
+        ui.press("Ctrl S");
+        EXPECT_EQ(ui.overlays().notice.value().key, "app.saved");
+    }
+}
+
 TEST(Save, never_overwrites_bundled_files_or_event_files) {
     Interface ui;
     ui.apply(app::OpenFile{(app_tests::assets() / "scenarios" / "story.json").string()});
