@@ -15,7 +15,7 @@ namespace {
 // A separate ImGui context, so that the window's own frame is not disturbed.
 class SeparateImGui {
   public:
-    SeparateImGui(int width, int height) : context_(ImGui::CreateContext()) {
+    SeparateImGui(int width, int height) : context_(create_context()) {
         const ScopedContext current(context_);
         ImGuiIO& io = ImGui::GetIO();
         io.IniFilename = nullptr;
@@ -57,6 +57,13 @@ class SeparateImGui {
       private:
         ImGuiContext* previous_;
     };
+
+    // Dear ImGui leaves a new context current if there was none. This one may be current only within a ScopedContext,
+    // or the destructor would restore it after destroying it.
+    static ImGuiContext* create_context() {
+        const ScopedContext none(nullptr);
+        return ImGui::CreateContext();
+    }
 
     ImGuiContext* context_;
     render::PaintFonts fonts_;

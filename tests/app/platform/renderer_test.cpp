@@ -14,6 +14,7 @@
 
 #include "app/platform/desktop/offscreen.h"
 #include "app/platform/framebuffer.h"
+#include "app/platform/pixels.h"
 #include "tests/app/interface.h"
 #include "tests/app/monkey.h"
 #include "tests/milliseconds.h"
@@ -182,6 +183,16 @@ TEST_P(RandomSession, leaves_no_stale_pixel) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Seeds, RandomSession, testing::Range(0U, tests::by_size(3U, 12U)));
+
+using PaintedPicture = WithOpenGl;
+
+TEST_F(PaintedPicture, leaves_no_destroyed_context_current) {
+    ImGuiContext* const before = ImGui::GetCurrentContext();
+    ImGui::SetCurrentContext(nullptr); // as on the command line
+    EXPECT_TRUE(std::holds_alternative<app::PictureBytes>(app::paint_picture({}, 16, 16, {})));
+    EXPECT_EQ(ImGui::GetCurrentContext(), nullptr);
+    ImGui::SetCurrentContext(before);
+}
 
 using Redrawing = WithOpenGl;
 
