@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "app/cli/check_schedules.h"
+#include "app/cli/command_outputs.h"
 #include "app/cli/event_limit.h"
 #include "app/cli/progress_line.h"
 #include "app/cli/report.h"
@@ -122,6 +123,7 @@ void add_check(Subcommand& program) {
                    "Write the first failing schedule as a minimized scenario; "
                    "- is standard output (default: standard output)",
                    options.random.out);
+    add_force_option(command, options.random.force);
     command.parser()
         .add_option("--require", options.required,
                     "A trace passes only if these properties could be judged: ids with commas between them, or none "
@@ -134,7 +136,7 @@ void add_check(Subcommand& program) {
         if (options.files.empty() && command.has("--require"))
             throw OptionError{"--require", "is given without FILE, expected a trace"};
         if (options.files.empty()) return check_schedules(options.random);
-        for (const char* option : {"--seed", "--schedules", "--off", "--out"}) {
+        for (const char* option : {"--seed", "--schedules", "--off", "--out", "--force"}) {
             if (command.has(option)) throw OptionError{option, "cannot be combined with FILE, expected one of the two"};
         }
         return check_files(options);

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "app/cli/command_outputs.h"
 #include "app/cli/progress_line.h"
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
@@ -68,6 +69,7 @@ int check_schedules(const ScheduleOptions& options) {
     raft::RuleSet disabled_rules;
     for (const std::string& id : options.disabled_rules)
         disabled_rules.insert(as_disabled_rule({"--off", id}));
+    guard_outputs({.outputs = {{"--out", options.out.value_or(""), scenario_format()}}, .force = options.force});
     if (options.schedules == 0) return print("0 schedules: nothing was played\n", kExitSuccess);
 
     const check::ScheduleSearch search = check::search_schedules(

@@ -13,6 +13,7 @@ struct ScheduleOptions {
     std::uint64_t seed = 1;
     std::vector<std::string> disabled_rules; // ids
     std::optional<std::string> out;          // the file for the counterexample; default: standard output
+    bool force = false;
 };
 
 // Returns the exit code.

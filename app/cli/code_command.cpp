@@ -1,14 +1,11 @@
 // `raftarium code`: writes the listing of the Code tab as a Python program.
-#include <filesystem>
-
+#include "app/cli/command_outputs.h"
 #include "app/cli/flaw_options.h"
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
 #include "app/play/code/program_text.h"
 #include "app/system/assets.h"
 #include "app/system/exit_code.h"
-#include "app/system/file_system.h"
-#include "app/system/os/atomic_file.h"
 
 namespace app {
 namespace {
@@ -17,6 +14,7 @@ struct CodeOptions {
     std::vector<std::string> disabled_rules; // ids, as are the mistakes
     std::vector<std::string> mistakes;
     std::string out = "-";
+    bool force = false;
     std::string language = "en";
 };
 
@@ -38,13 +36,8 @@ int write_code(const CodeOptions& options) {
     }
     const render::Catalog& catalog = std::get<Languages>(languages).get(options.language).catalog;
     const std::string text = program_text(listing, catalog);
-    // The file is meant to be edited, so a repeated command must not replace it.
-    std::error_code error;
-    if (!os::is_standard_output(options.out) && std::filesystem::is_regular_file(options.out, error)) {
-        const auto old_text = read_whole_file(options.out);
-        if (!std::holds_alternative<std::string>(old_text) || std::get<std::string>(old_text) != text)
-            return report_bad_input(options.out, "writing", "already exists, expected the name of a new file");
-    }
+    guard_outputs(
+        {.outputs = {{"--out", options.out, unchanged_format("this program", text)}}, .force = options.force});
     return write_output(options.out, text, kExitSuccess);
 }
 
@@ -54,6 +47,7 @@ void add_code(Subcommand& program) {
     Subcommand& command = program.add_subcommand("code", "Write Figure 2 as a Python program that plays a cluster");
     auto& options = command.make_options<CodeOptions>();
     command.option("--out", "OUT", "The file to write, such as raft.py (default: standard output)", options.out);
+    add_force_option(command, options.force);
     add_flaw_option(command, "--off", "RULE", "Leave out this rule", options.disabled_rules);
     add_flaw_option(command, "--mistake", "ID", "Write the code with this mistake", options.mistakes);
     command.option("--lang", "LANG", "The language of the class's comments: en, zh … (default: en)", options.language);

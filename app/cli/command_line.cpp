@@ -3,6 +3,7 @@
 #include <array>
 #include <new>
 
+#include "app/cli/command_outputs.h"
 #include "app/cli/man_page.h"
 #include "app/cli/progress_line.h"
 #include "app/cli/report.h"
@@ -30,8 +31,8 @@ std::string as_png_name(const Argument& argument) {
     return std::string(argument.text);
 }
 
-// --picture is hidden from the help: `dev` uses it on a machine without a display, and so do tests.
-void add_window_options(Subcommand& program, StartupRequest& request) {
+// --picture and its --force are hidden from the help: `dev` uses it on a machine without a display, and so do tests.
+void add_window_options(Subcommand& program, StartupRequest& request, bool& force) {
     program.option("FILE", "TEXT", "A scenario, lesson or trace to open in the window (default: the home page)",
                    request.file);
     program.option("--beat", "N", "Start at this step of the lesson, counting from 1", request.step, as_unsigned);
@@ -40,6 +41,7 @@ void add_window_options(Subcommand& program, StartupRequest& request) {
     program.option("--theme", "THEME", "light or dark (default: the last one used)", request.dark, as_dark_theme);
     program.parser().add_flag("--present", request.present, "Presentation size: large text and nodes");
     program.option("--picture", "OUT", "", request.picture, as_png_name)->group("");
+    add_force_option(program, force)->group("");
 }
 
 std::string icon_svg() {
@@ -67,7 +69,8 @@ std::variant<int, StartupRequest> run_command_line(int argc, const char* const* 
     app.add_flag("--icon")->group("");
     Subcommand program(app);
     StartupRequest request;
-    add_window_options(program, request);
+    bool force = false;
+    add_window_options(program, request, force);
     for (const auto add_subcommand : kSubcommands)
         add_subcommand(program);
     try {
@@ -81,6 +84,11 @@ std::variant<int, StartupRequest> run_command_line(int argc, const char* const* 
         if (program.has("--icon")) return print(icon_svg(), kExitSuccess);
         program.parse_values();
         if (request.at && !request.file) throw OptionError{"--at", "is given without FILE, expected a scenario"};
+        if (request.picture) {
+            guard_outputs({.inputs = files_of_argument(request.file.value_or("")),
+                           .outputs = {{"--picture", *request.picture, png_format()}},
+                           .force = force});
+        }
         return request;
     } catch (const CLI::CallForHelp&) {
         return print(app.help(), kExitSuccess);
@@ -90,6 +98,9 @@ std::variant<int, StartupRequest> run_command_line(int argc, const char* const* 
         return report_bad_usage("command line", error.what());
     } catch (const OptionError& error) {
         return report_bad_usage(error.option, error.message);
+    } catch (const OutputRefusal& refusal) {
+        return report_bad_input(refusal.path, "writing",
+                                refusal.message + (refusal.can_be_forced ? " or --force" : ""));
     } catch (const std::bad_alloc&) {
         // Unwinding has freed the command's memory and removed its unfinished files.
         return report_bad_input(program.selected().parser().get_name(), "memory",

@@ -3,12 +3,15 @@
 #include <string>
 #include <vector>
 
+#include "app/cli/command_outputs.h"
 #include "app/cli/progress_line.h"
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
 #include "app/play/files/open_document.h"
 #include "raft/file/import/foreign_log.h"
 #include "raft/file/import/trace_files.h"
+#include "raft/file/import/trace_json.h"
+#include "raft/file/text/splitter.h"
 
 namespace app {
 namespace {
@@ -17,6 +20,7 @@ struct ConvertOptions {
     std::vector<std::string> files;
     std::optional<file::ForeignLog> from; // default: detected from the content
     std::optional<std::string> out;       // default: standard output
+    bool force = false;
 };
 
 file::ForeignLog as_log_format(const Argument& argument) {
@@ -26,6 +30,12 @@ file::ForeignLog as_log_format(const Argument& argument) {
 }
 
 int convert_log(const ConvertOptions& options) {
+    const OutputFormat trace{"a trace",
+                             [](std::string_view bytes) { return file::starts_trace(file::first_event(bytes)); }};
+    guard_outputs(
+        {.inputs = options.files,
+         .outputs = {{.option = "--out", .path = options.out.value_or(""), .format = trace, .can_be_input = true}},
+         .force = options.force});
     show_reading(options.files.front());
     const auto imported = import_paths(options.files, options.from);
     if (const auto* failure = std::get_if<file::TraceFileProblem>(&imported))
@@ -51,6 +61,7 @@ void add_convert(Subcommand& program) {
                    "tlc: a TLC error trace (default: detected from the content)",
                    options.from, as_log_format);
     command.option("--out", "OUT", "- is standard output (default: standard output)", options.out);
+    add_force_option(command, options.force);
     command.set_handler([&](const MediaBackend&) { return convert_log(options); });
 }
 

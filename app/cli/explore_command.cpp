@@ -4,6 +4,7 @@
 #include <chrono>
 #include <csignal>
 
+#include "app/cli/command_outputs.h"
 #include "app/cli/counterexample_page.h"
 #include "app/cli/flaw_options.h"
 #include "app/cli/progress_line.h"
@@ -12,6 +13,7 @@
 #include "app/play/files/open_document.h"
 #include "app/play/text/flaw_text.h"
 #include "app/system/exit_code.h"
+#include "app/system/os/atomic_file.h"
 #include "raft/lesson/condition_json.h"
 #include "raft/sim/capabilities.h"
 
@@ -37,6 +39,7 @@ struct ExploreOptions {
     std::optional<std::uint64_t> seconds;
     std::uint64_t megabytes = 1000;
     std::string out;
+    bool force = false;
     std::string language = "en";
     bool table = false;
 };
@@ -119,6 +122,9 @@ int explore_cluster(const ExploreOptions& options) {
     if (const int* code = std::get_if<int>(&languages)) return *code;
     const render::Catalog& catalog = std::get<Languages>(languages).get(options.language).catalog;
     if (options.table) return print_counterexample_page(catalog);
+    guard_outputs({.inputs = {options.file.value_or("")},
+                   .outputs = {{"--out", options.out, scenario_format()}},
+                   .force = options.force});
     auto request = request_of(options);
     if (const int* code = std::get_if<int>(&request)) return *code;
 
@@ -133,7 +139,7 @@ int explore_cluster(const ExploreOptions& options) {
     if (has_found && !options.out.empty()) {
         const int written = write_output(options.out, file::write_scenario(explorer.finding()->scenario), code);
         const bool has_write_failed = written != code;
-        if (has_write_failed || options.out == "-") return written;
+        if (has_write_failed || os::is_standard_output(options.out)) return written;
     }
     const sim::NodeNames names = has_found ? explorer.finding()->scenario.config.names : sim::NodeNames();
     return print(search_report(explorer, catalog.with_names(names)), code);
@@ -164,6 +170,7 @@ void add_explore(Subcommand& program) {
     command.option("--memory", "MB", "Give up at this much memory (default: 1000)", options.megabytes,
                    as_number<std::uint64_t, 10, 4000>);
     command.option("--out", "OUT", "Write the run that is found as a scenario; - is standard output", options.out);
+    add_force_option(command, options.force);
     command.option("--lang", "LANG", "en, zh … (default: en)", options.language);
     command.parser().add_flag("--table", options.table, "Print the stored counterexamples as a Markdown page");
     command.set_handler([&](const MediaBackend&) {

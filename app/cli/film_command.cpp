@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "app/cli/command_outputs.h"
 #include "app/cli/event_limit.h"
 #include "app/cli/picture_subject.h"
 #include "app/cli/progress_line.h"
@@ -15,7 +16,6 @@
 #include "app/framework/text/text_analysis.h"
 #include "app/play/panel_data/caption_track.h"
 #include "app/play/session/film_plan.h"
-#include "app/system/os/atomic_file.h"
 #include "raft/history/replay.h"
 
 namespace app {
@@ -32,6 +32,7 @@ struct FilmOptions {
     bool slow_motion = false;
     bool has_captions = false;
     std::string out;
+    bool force = false;
     PictureStyle style{.size = {1920, 1080}};
     std::uint64_t max_events = kMaxHistoryEvents;
 };
@@ -54,6 +55,17 @@ double as_speed(const Argument& argument) {
 std::string as_film_name(const Argument& argument) {
     if (!film_kind(argument.text)) argument.reject("a name that ends in .mp4, .webm or .gif");
     return std::string(argument.text);
+}
+
+OutputFormat film_output_format(FilmKind kind) {
+    return {fmt::format("a {} film", extension_of(kind)), [kind](std::string_view bytes) {
+                switch (kind) {
+                    case FilmKind::Mp4: return bytes.find("ftyp") == 4;
+                    case FilmKind::WebM: return bytes.starts_with("\x1A\x45\xDF\xA3");
+                    case FilmKind::Gif: return bytes.starts_with("GIF8");
+                }
+                return false;
+            }};
 }
 
 // Recording takes about as long as the film, and the time of every frame is kept in memory.
@@ -164,9 +176,9 @@ int record_film(const FilmOptions& options, const FilmWriterFactory& start_film)
     const auto languages = load_languages_requiring(options.style.language);
     if (const int* code = std::get_if<int>(&languages)) return *code;
     const render::Catalog& catalog = std::get<Languages>(languages).find(options.style.language)->catalog;
-    if (options.file != "-" && os::same_file(options.out, options.file)) {
-        return report_bad_usage("--out", "is the input file, expected another file");
-    }
+    guard_outputs({.inputs = files_of_argument(options.file),
+                   .outputs = {{"--out", options.out, film_output_format(*film_kind(options.out))}},
+                   .force = options.force});
     show_reading(options.file);
     auto loaded_parts = parts_of(options, catalog);
     if (const auto* problem = std::get_if<file::Problem>(&loaded_parts))
@@ -217,6 +229,7 @@ void add_film(Subcommand& program) {
     command.parser().add_flag("--slow-elections", options.slow_elections, "Slow motion only during elections");
     command.parser().add_flag("--captions", options.has_captions, "Say below the stage what happens, and why");
     command.option("--out", "OUT", "X.mp4, X.webm or X.gif", options.out, as_film_name)->required();
+    add_force_option(command, options.force);
     add_style_options(command, options.style);
     add_max_events_option(command, options.max_events);
     command.set_handler([&](const MediaBackend& media) {

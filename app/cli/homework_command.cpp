@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "app/cli/command_outputs.h"
+#include "app/cli/homework_outputs.h"
 #include "app/cli/progress_line.h"
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
@@ -37,19 +39,16 @@ struct HomeworkOptions {
     bool replaces_grades = false;
     int variants = 1;
     bool json = false;
+    bool force = false;
     std::string language = "en";
 };
 
-using HomeworkHandler = int (*)(const HomeworkOptions&, const practice::Assignment&, const Language&);
+using HomeworkHandler = int (*)(const HomeworkOptions&, const practice::Assignment&, const Languages&);
 
 // Loads the language and the teacher's copy of the assignment, and calls the handler. Returns the exit code.
 int with_assignment(const HomeworkOptions& options, HomeworkHandler handler) {
     const auto languages = load_languages_requiring(options.language);
     if (const int* code = std::get_if<int>(&languages)) return *code;
-    for (const std::string& output : {options.out, options.key, options.filled, options.gradescope}) {
-        if (os::same_file(output, options.assignment))
-            return report_bad_input(output, "writing", "is the assignment, expected another file");
-    }
     const auto loaded = load_lesson(options.assignment);
     if (const auto* problem = std::get_if<file::Problem>(&loaded))
         return report_bad_input(options.assignment, *problem);
@@ -59,32 +58,20 @@ int with_assignment(const HomeworkOptions& options, HomeworkHandler handler) {
         return report_bad_input(options.assignment, *problem);
     if (std::get<practice::Assignment>(assignment).settings.is_for_students)
         return report_bad_input(options.assignment, "reading", "is the students' copy, expected the teacher's copy");
-    return handler(options, std::get<practice::Assignment>(assignment),
-                   std::get<Languages>(languages).get(options.language));
+    return handler(options, std::get<practice::Assignment>(assignment), std::get<Languages>(languages));
 }
 
-// Refuses what would overwrite a student's answers, the gradebook or another output.
-int check_outputs(const HomeworkOptions& options) {
-    std::vector<std::string> taken{options.gradebook};
-    for (const std::string& output : {options.out, options.filled, options.gradescope}) {
-        if (output.empty()) continue;
-        const auto is_same = [&](const std::string& other) { return !other.empty() && os::same_file(output, other); };
-        if (std::ranges::any_of(taken, is_same))
-            return report_bad_input(output, "writing", "is given to two options, expected another file");
-        taken.push_back(output);
-        const Download earlier = peek({&output, 1});
-        // --filled may replace the gradebook that an earlier call has written, even if that repeats students' answers.
-        const bool may_overwrite = earlier.gradebook ? output == options.filled : earlier.rows.empty();
-        if (!may_overwrite) {
-            return report_bad_input(output, "writing",
-                                    "holds a student's answers or a gradebook, expected another file");
-        }
-    }
-    if (!options.feedback.empty() && !peek({&options.feedback, 1}).rows.empty()) {
-        return report_bad_input(options.feedback, "writing",
-                                "holds a student's answers, expected a folder or zip file of its own");
-    }
-    return kExitSuccess;
+void guard_marks(const HomeworkOptions& options, const Languages& languages) {
+    std::vector<std::string> inputs = files_of_argument(options.assignment);
+    inputs.insert(inputs.end(), options.files.begin(), options.files.end());
+    inputs.push_back(options.gradebook);
+    guard_outputs({.inputs = inputs,
+                   .reads_subfolders = true,
+                   .outputs = {{"--out", options.out, options.json ? marks_json_format() : marks_csv_format(languages)},
+                               {"--filled", options.filled, gradebook_format()},
+                               {"--gradescope", options.gradescope, gradescope_format()},
+                               planned_feedback(options.feedback)},
+                   .force = options.force});
 }
 
 int add_gradebook(const HomeworkOptions& options, Marking& marking) {
@@ -131,7 +118,7 @@ bool is_one_submission(const Marking& marking) {
 }
 
 int write_feedback(const std::string& folder, const Marking& marking, const Language& language) {
-    const bool is_zip = has_extension(folder, ".zip");
+    const bool is_zip = names_zip_file(folder);
     std::error_code error;
     if (!is_zip) std::filesystem::create_directories(folder, error);
     if (error) return report_bad_input(folder, "writing", error.message() + ", expected a folder that can be created");
@@ -187,7 +174,7 @@ int write_marks(const HomeworkOptions& options, const Marking& marking, const La
     return write_output(options.out, table, kExitSuccess);
 }
 
-int mark(const HomeworkOptions& options, const practice::Assignment& assignment, const Language& language) {
+int mark(const HomeworkOptions& options, const practice::Assignment& assignment, const Languages& languages) {
     const auto require_gradebook = [&](const char* option) {
         if (options.gradebook.empty()) throw OptionError{option, "is given alone, expected it with --gradebook"};
     };
@@ -201,7 +188,7 @@ int mark(const HomeworkOptions& options, const practice::Assignment& assignment,
         if (is_missing) return report_bad_input(path, "reading", "does not exist, expected a file or a folder");
         show_reading(path);
     }
-    if (const int code = check_outputs(options); code != kExitSuccess) return code;
+    guard_marks(options, languages);
 
     Marking marking;
     // The outputs of an earlier call may be in the same folder.
@@ -219,16 +206,20 @@ int mark(const HomeworkOptions& options, const practice::Assignment& assignment,
         return report_bad_input(options.gradebook, *marking.gradebook()->problem());
     if (!options.gradescope.empty() && !is_one_submission(marking))
         throw OptionError{"--gradescope", "is given the work of several students, expected one submission"};
-    return write_marks(options, marking, language);
+    return write_marks(options, marking, languages.get(options.language));
 }
 
-int print_worksheets(const HomeworkOptions& options, const practice::Assignment& assignment, const Language& language) {
+int print_worksheets(const HomeworkOptions& options, const practice::Assignment& assignment,
+                     const Languages& languages) {
     if (!has_paper_questions(assignment)) {
         return report_bad_input(options.assignment, "chapters",
                                 "have only challenges, expected a question that can be answered on paper");
     }
-    if (!options.key.empty() && os::same_file(options.out, options.key))
-        throw OptionError{"--key", "is the same as --out, expected another file"};
+    guard_outputs({.inputs = files_of_argument(options.assignment),
+                   .outputs = {{"--out", options.out, worksheets_format(/*is_answer_key=*/false)},
+                               {"--key", options.key, worksheets_format(/*is_answer_key=*/true)}},
+                   .force = options.force});
+    const Language& language = languages.get(options.language);
     const std::string sheets = worksheets_html(assignment, options.variants, /*is_answer_key=*/false, language);
     const int code = write_output(options.out, sheets, kExitSuccess);
     if (code != kExitSuccess || options.key.empty()) return code;
@@ -240,6 +231,7 @@ HomeworkOptions& add_homework_options(Subcommand& command, HomeworkHandler handl
     auto& options = command.make_options<HomeworkOptions>();
     command.parser().add_option("ASSIGNMENT", options.assignment, "A lesson file whose steps are tasks")->required();
     command.option("--out", "OUT", "The file to write (default: standard output)", options.out);
+    add_force_option(command, options.force);
     command.option("--lang", "LANG", "en, zh … (default: en)", options.language);
     command.set_handler([&options, handler](const MediaBackend&) { return with_assignment(options, handler); });
     return options;

@@ -5,6 +5,7 @@
 #include <future>
 #include <thread>
 
+#include "app/cli/command_outputs.h"
 #include "app/cli/lab_report.h"
 #include "app/cli/picture_subject.h"
 #include "app/cli/progress_line.h"
@@ -38,6 +39,7 @@ struct LabOptions {
     bool prints_file = false;
     std::string out;
     std::string csv;
+    bool force = false;
     PictureStyle style;
 };
 
@@ -222,7 +224,7 @@ int write_trial(const LabOptions& options, const lab::Experiment& experiment, co
     const file::Scenario scenario = trial_scenario(experiment, recording, language);
     if (!options.out.empty()) {
         const int code = write_output(options.out, file::write_scenario(scenario), kExitSuccess);
-        if (code != kExitSuccess || options.out == "-") return code;
+        if (code != kExitSuccess || os::is_standard_output(options.out)) return code;
     }
     const std::string story = lesson::strip_markup(trial_story(recording, language.catalog));
     if (!options.json) return print(scenario.name + '\n' + story + (story.empty() ? "" : "\n"), kExitSuccess);
@@ -267,7 +269,7 @@ int write_results(const LabOptions& options, const lab::Experiment& experiment, 
     for (const LabResult& result : results)
         request.results.push_back(&result);
     if (!options.out.empty()) code = std::max(code, write_plot(options, experiment, request, language, paint_png));
-    const bool has_printed = options.out == "-" || options.csv == "-";
+    const bool has_printed = os::is_standard_output(options.out) || os::is_standard_output(options.csv);
     // The text report has the notes next to each result.
     if (has_printed || options.json)
         report_notes(options.experiment, result_notes(request.samples(), language.catalog));
@@ -277,30 +279,22 @@ int write_results(const LabOptions& options, const lab::Experiment& experiment, 
                  code);
 }
 
-// Finds out before the work begins whether its results can be written.
-int check_lab_outputs(const LabOptions& options, const std::string& experiment_file) {
+void guard_lab_outputs(const LabOptions& options, const std::string& experiment_file) {
     if (!options.out.empty() && !options.trial) as_picture_name({"--out", options.out}); // throws for any other name
     if (options.trial && (has_extension(options.out, ".svg") || has_extension(options.out, ".png")))
         Argument{"--out", options.out}.reject("the name of a scenario, such as run.json, with --trial");
-    const std::array uses_standard_output{options.out == "-", options.csv == "-", options.json};
-    if (std::ranges::count(uses_standard_output, true) > 1) {
-        throw OptionError{"command line",
-                          "has two results for standard output, expected only one of --json, --out - and --csv -"};
-    }
-    std::vector<std::string> used = options.parts;
-    used.push_back(experiment_file);
-    for (const std::string& path : {options.out, options.csv}) {
-        if (path.empty() || path == "-") continue;
-        const auto is_same = [&](const std::string& other) { return other == path || os::same_file(other, path); };
-        if (std::ranges::any_of(used, is_same))
-            return report_bad_input(path, "writing", "is also an input or the other output, expected another file");
-        used.push_back(path);
-        std::error_code ignored;
-        if (std::filesystem::is_fifo(path, ignored)) continue; // opening and closing it would end its reader
-        const auto opened = os::AtomicFile::open(path);
-        if (const auto* error = std::get_if<std::string>(&opened)) return report_bad_input(path, "writing", *error);
-    }
-    return kExitSuccess;
+    const OutputFormat trials{"a table of trials", [](std::string_view bytes) {
+                                  const std::string_view header = bytes.substr(0, bytes.find('\n'));
+                                  return header.starts_with("experiment,") &&
+                                         header.find(",trial,") != std::string_view::npos;
+                              }};
+    std::vector<std::string> inputs = options.parts;
+    inputs.push_back(experiment_file);
+    guard_outputs({.inputs = inputs,
+                   .outputs = {{"--out", options.out, options.trial ? scenario_format() : picture_format(options.out)},
+                               {"--csv", options.csv, trials},
+                               {"--json", options.json ? "-" : "", {}}},
+                   .force = options.force});
 }
 
 int run_lab(const LabOptions& options, const PngPainter& paint_png) {
@@ -319,7 +313,7 @@ int run_lab(const LabOptions& options, const PngPainter& paint_png) {
     if (const auto* problem = std::get_if<file::Problem>(&loaded)) return report_bad_input(path, *problem);
     const auto& experiment = std::get<lab::Experiment>(loaded);
     if (options.prints_file) return print(experiment.text, kExitSuccess);
-    if (const int code = check_lab_outputs(options, path); code != kExitSuccess) return code;
+    guard_lab_outputs(options, path);
     return options.trial ? write_trial(options, experiment, language)
                          : write_results(options, experiment, language, paint_png);
 }
@@ -392,6 +386,7 @@ void add_lab(Subcommand& program) {
     command.parser().add_flag("--json", options.json, "Print the statistics as JSON");
     command.option("--csv", "OUT", "Write a row for each trial; - is standard output", options.csv);
     command.option("--out", "OUT", "Write the plot to X.svg or X.png; - writes SVG to standard output", options.out);
+    add_force_option(command, options.force);
     command.parser().add_flag("--print", options.prints_file, "Print the experiment's file, as a start for your own");
     add_style_options(command, options.style);
     for (const lab::Setting setting : lab::kSettings)

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "app/cli/command_outputs.h"
 #include "app/cli/progress_line.h"
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
@@ -16,7 +17,6 @@
 #include "app/practice/assignment_files.h"
 #include "app/system/assets.h"
 #include "app/system/file_system.h"
-#include "app/system/os/atomic_file.h"
 #include "raft/core/join.h"
 #include "raft/lesson/compile.h"
 #include "raft/lesson/lesson_json.h"
@@ -30,6 +30,12 @@ struct LessonPrintOptions {
     std::optional<std::string> language; // default: the lesson's first language
     bool html = false;                   // as a page with pictures
     std::string out = "-";
+    bool force = false;
+};
+
+struct NewLessonOptions {
+    std::string file;
+    bool force = false;
 };
 
 std::string verdict_line(const std::string& name, const lesson::CompiledLesson& compiled) {
@@ -118,8 +124,8 @@ int check_lessons(const std::vector<std::string>& files) {
     return print(text, code);
 }
 
-// Writes a small lesson as a starting point. The file must not exist yet.
-int new_lesson(const std::string& path) {
+// Writes a small lesson as a starting point.
+int new_lesson(const NewLessonOptions& options) {
     const auto assets = find_assets();
     if (!assets) {
         return report_bad_input("assets", "reading",
@@ -129,18 +135,26 @@ int new_lesson(const std::string& path) {
     const auto text = read_whole_file(template_path);
     if (const auto* problem = std::get_if<FileProblem>(&text))
         return report_bad_input(template_path, "reading", problem->message);
-    std::error_code error;
-    if (!os::is_standard_output(path) && std::filesystem::exists(path, error)) {
-        return report_bad_input(path, "writing", "already exists, expected the name of a new file");
-    }
-    return write_output(path, std::get<std::string>(text), kExitSuccess);
+    const auto& lesson = std::get<std::string>(text);
+    guard_outputs(
+        {.outputs = {{"FILE", options.file, unchanged_format("the new lesson", lesson)}}, .force = options.force});
+    return write_output(options.file, lesson, kExitSuccess);
+}
+
+OutputFormat printed_lesson_format(bool is_html) {
+    if (is_html) return html_format("a lesson printed as a web page", " – Raftarium</title>");
+    return {"a lesson printed as text", [](std::string_view bytes) {
+                // The heading of the first chapter is followed by the first step.
+                const std::size_t chapter = bytes.find("\n\n1. ");
+                return bytes.find("\n\n  1  ", chapter) != std::string_view::npos;
+            }};
 }
 
 // Prints all steps as text, even if the lesson has errors.
 int print_lesson(const LessonPrintOptions& options) {
-    const bool would_overwrite_lesson = options.out != "-" && options.lesson != "-" && os::status_of(options.lesson) &&
-                                        os::same_file(options.out, options.lesson);
-    if (would_overwrite_lesson) return report_bad_usage("--out", "is the lesson itself, expected another file");
+    guard_outputs({.inputs = files_of_argument(options.lesson),
+                   .outputs = {{"--out", options.out, printed_lesson_format(options.html)}},
+                   .force = options.force});
     auto loaded = load_complete_lesson(options.lesson);
     if (const int* code = std::get_if<int>(&loaded)) return *code;
     const lesson::CompiledLesson compiled = lesson::compile(std::get<lesson::Lesson>(std::move(loaded)));
@@ -169,9 +183,10 @@ void add_lesson(Subcommand& program) {
     check.set_handler([&](const MediaBackend&) { return check_lessons(files); });
 
     Subcommand& create = command.add_subcommand("new", "Create a small lesson to start from");
-    auto& path = create.make_options<std::string>();
-    create.parser().add_option("FILE", path, "The file to create; - is standard output")->required();
-    create.set_handler([&](const MediaBackend&) { return new_lesson(path); });
+    auto& new_options = create.make_options<NewLessonOptions>();
+    create.parser().add_option("FILE", new_options.file, "The file to create; - is standard output")->required();
+    add_force_option(create, new_options.force);
+    create.set_handler([&](const MediaBackend&) { return new_lesson(new_options); });
 
     Subcommand& print = command.add_subcommand("print", "Print a lesson's steps as text");
     auto& options = print.make_options<LessonPrintOptions>();
@@ -179,6 +194,7 @@ void add_lesson(Subcommand& program) {
     print.parser().add_flag("--html", options.html, "Print a web page with a picture for each step");
     print.parser().add_option("--lang", options.language, "en, zh … (default: the lesson's first)")->type_name("LANG");
     print.option("--out", "OUT", "The file to write (default: standard output)", options.out);
+    add_force_option(print, options.force);
     print.set_handler([&](const MediaBackend&) { return print_lesson(options); });
 }
 

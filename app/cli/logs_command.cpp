@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "app/cli/command_outputs.h"
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
 #include "app/practice/assumed_cluster.h"
@@ -29,6 +30,7 @@ struct LogsOptions {
     std::optional<std::size_t> nodes;
     bool json = false;
     std::string out;
+    bool force = false;
     std::string language = "en";
 };
 
@@ -245,8 +247,9 @@ int answer(const LogsOptions& options) {
     const std::string source = reads_file ? options.logs.front() : "LOG";
     const auto text = reads_file ? read_text_file(source) : typed_text(options.logs);
     if (const auto* problem = std::get_if<file::Problem>(&text)) return report_bad_input(source, *problem);
-    if (reads_file && source != "-" && !options.out.empty() && os::same_file(options.out, source))
-        return report_bad_usage("--out", "is the input file, expected another file");
+    guard_outputs({.inputs = {reads_file ? source : ""},
+                   .outputs = {{"--out", options.out, scenario_format()}},
+                   .force = options.force});
     const auto parsed = practice::read_typed_logs(std::get<std::string>(text));
     if (const auto* problem = std::get_if<practice::LogsProblem>(&parsed))
         return report_bad_input(source, "reading", logs_problem_text(*problem, catalog));
@@ -262,7 +265,7 @@ int answer(const LogsOptions& options) {
         file::Scenario scenario = possibility.run->scenario;
         scenario.config.names = file::closest_names(answers.cluster.labels);
         const int code = write_output(options.out, file::write_scenario(scenario), kExitSuccess);
-        if (code != kExitSuccess || options.out == "-") return code;
+        if (code != kExitSuccess || os::is_standard_output(options.out)) return code;
     }
     const std::string notes = reading_notes(typed, catalog);
     if (options.json && !notes.empty()) report_notes(source, std::array{notes});
@@ -288,6 +291,7 @@ void add_logs(Subcommand& program) {
         options.nodes, as_number<std::size_t, 1, raft::kMaxNodes>);
     command.parser().add_flag("--json", options.json, "Print the answers as JSON");
     command.option("--out", "OUT", "If the logs can occur, write a run that produces them as a scenario", options.out);
+    add_force_option(command, options.force);
     command.option("--lang", "LANG", "en, zh … (default: en)", options.language);
     command.set_handler([&](const MediaBackend&) { return answer(options); });
 }

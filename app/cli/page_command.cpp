@@ -1,4 +1,5 @@
 // `raftarium page`: saves an assignment, a lesson or a run as a web page in one file.
+#include "app/cli/command_outputs.h"
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
 #include "app/framework/lesson_library.h"
@@ -6,7 +7,6 @@
 #include "app/homework/assignment_editor.h"
 #include "app/homework/solution_filter.h"
 #include "app/system/assets.h"
-#include "app/system/os/atomic_file.h"
 #include "raft/lesson/lesson_json.h"
 #include "raft/raftarium/checked_run.h"
 
@@ -16,6 +16,7 @@ namespace {
 struct WebPageOptions {
     std::string file;
     std::string out;
+    bool force = false;
 };
 
 using ContentOrProblem = std::variant<WebPageContent, file::Problem>;
@@ -49,12 +50,15 @@ ContentOrProblem content_of_file(const std::string& path, const std::filesystem:
 }
 
 int write_web_page(const WebPageOptions& options) {
-    if (options.file != "-" && os::same_file(options.out, options.file))
-        return report_bad_usage("--out", "is FILE itself, expected another file");
     const std::filesystem::path assets = find_assets().value_or("assets");
+    const std::filesystem::path blank_page = blank_page_path(assets);
+    std::vector<std::string> inputs = files_of_argument(options.file);
+    inputs.push_back(blank_page.string());
+    const OutputFormat page{"a saved web page", [](std::string_view bytes) { return read_web_page(bytes).has_value(); },
+                            kMaxFileSize};
+    guard_outputs({.inputs = inputs, .outputs = {{"--out", options.out, page}}, .force = options.force});
     const ContentOrProblem content = content_of_file(lesson_path(options.file), assets);
     if (const auto* problem = std::get_if<file::Problem>(&content)) return report_bad_input(options.file, *problem);
-    const std::filesystem::path blank_page = blank_page_path(assets);
     if (const auto html = make_web_page(blank_page, std::get<WebPageContent>(content)))
         return write_output(options.out, *html, kExitSuccess);
     return report_bad_input(blank_page.string(), "reading",
@@ -72,6 +76,7 @@ void add_page(Subcommand& program) {
                     "An assignment, of which the page gets the students' copy; a lesson; or a run. - is standard input")
         ->required();
     command.option("--out", "OUT", "The .html file to write; - is standard output", options.out)->required();
+    add_force_option(command, options.force);
     command.set_handler([&](const MediaBackend&) { return write_web_page(options); });
 }
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 
+#include "app/cli/command_outputs.h"
 #include "app/cli/event_limit.h"
 #include "app/cli/progress_line.h"
 #include "app/cli/report.h"
@@ -33,6 +34,7 @@ struct RunOptions {
     std::optional<std::string> events;
     std::optional<std::string> shiviz;
     std::uint64_t max_events = kMaxCheckedEvents;
+    bool force = false;
 };
 
 struct Output {
@@ -40,37 +42,21 @@ struct Output {
     os::AtomicFile file;
 };
 
-// An option that names an output file.
-struct OutputOption {
-    const char* name;
-    const std::optional<std::string>& path;
-};
-
-std::array<OutputOption, 3> output_options(const RunOptions& options) {
-    return {{{"--state", options.state}, {"--events", options.events}, {"--shiviz", options.shiviz}}};
+OutputPlan output_plan_of(const RunOptions& options) {
+    const OutputFormat state{"the state of a cluster", [](std::string_view bytes) {
+                                 return json_format("", R"({"at":)").matches(bytes) &&
+                                        bytes.find("\n  \"nodes\": [") != std::string_view::npos;
+                             }};
+    const OutputFormat events = json_format("the events of a run", R"({"at":0,"n":0,"node":null,"event":"scenario")");
+    const OutputFormat shiviz{"a log for ShiViz",
+                              [](std::string_view bytes) { return bytes.starts_with(file::ShivizLog::header()); }};
+    return {.inputs = {options.file},
+            .outputs = {{"--state", options.state.value_or(""), state},
+                        {"--events", options.events.value_or(""), events},
+                        {"--shiviz", options.shiviz.value_or(""), shiviz}},
+            .force = options.force};
 }
 
-// Reports an output that would overwrite another output or the scenario, and then returns the exit code.
-std::optional<int> reject_same_files(const RunOptions& options) {
-    const std::array<OutputOption, 3> all = output_options(options);
-    for (std::size_t i = 0; i < all.size(); ++i) {
-        const OutputOption& option = all.at(i);
-        for (std::size_t earlier = 0; option.path && earlier < i; ++earlier) {
-            const OutputOption& other = all.at(earlier);
-            if (!other.path || !os::same_file(*option.path, *other.path)) continue;
-            return report_bad_usage(option.name,
-                                    fmt::format("is the same file as {}, expected another one", other.name));
-        }
-    }
-    for (const OutputOption& option : all) {
-        const bool is_file = option.path && *option.path != "-" && options.file != "-";
-        if (!is_file || !os::same_file(*option.path, options.file)) continue;
-        return report_bad_usage(option.name, "is the scenario itself, expected another file");
-    }
-    return std::nullopt;
-}
-
-// Opens an output before the run, which may be long, so that an error is reported at once.
 std::variant<std::optional<Output>, int> open_output(const std::optional<std::string>& path) {
     if (!path) return std::nullopt;
     auto opened = os::AtomicFile::open(*path);
@@ -146,9 +132,10 @@ std::optional<int> commit_outputs(const std::vector<Output*>& outputs) {
 }
 
 int play(const RunOptions& options, const file::Scenario& scenario, sim::Time until) {
+    const std::array paths{options.state, options.events, options.shiviz};
     std::array<std::optional<Output>, 3> files;
     for (std::size_t i = 0; i < files.size(); ++i) {
-        auto opened = open_output(output_options(options).at(i).path);
+        auto opened = open_output(paths.at(i));
         if (const int* code = std::get_if<int>(&opened)) return *code;
         files.at(i) = std::move(std::get<std::optional<Output>>(opened));
     }
@@ -199,6 +186,7 @@ int play(const RunOptions& options, const file::Scenario& scenario, sim::Time un
 }
 
 int run(const RunOptions& options) {
+    guard_outputs(output_plan_of(options));
     show_reading(options.file);
     auto loaded = load_scenario(options.file);
     if (const auto* problem = std::get_if<file::Problem>(&loaded)) return report_bad_input(options.file, *problem);
@@ -210,7 +198,6 @@ int run(const RunOptions& options) {
     }
     const std::optional<sim::Time> until = options.until ? options.until : scenario.until;
     if (!until) return report_bad_input(options.file, "until", "is missing, expected it in the file or as --until MS");
-    if (const auto code = reject_same_files(options)) return *code;
     return play(options, scenario, *until);
 }
 
@@ -227,6 +214,7 @@ void add_run(Subcommand& program) {
     command.option("--events", "OUT", "Write every event as a line of JSON; - is standard output", options.events);
     command.option("--shiviz", "OUT", "Write a log with vector clocks for ShiViz; - is standard output",
                    options.shiviz);
+    add_force_option(command, options.force);
     add_max_events_option(command, options.max_events);
     command.set_handler([&](const MediaBackend&) { return run(options); });
 }

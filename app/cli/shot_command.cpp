@@ -1,10 +1,10 @@
 // `raftarium shot`: writes a picture of one moment of a scenario or lesson, without a window.
+#include "app/cli/command_outputs.h"
 #include "app/cli/event_limit.h"
 #include "app/cli/picture_subject.h"
 #include "app/cli/progress_line.h"
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
-#include "app/system/os/atomic_file.h"
 #include "render/scene/theme.h"
 #include "render/scene/view.h"
 
@@ -16,6 +16,7 @@ struct ShotOptions {
     sim::Time at = 0;
     std::optional<std::uint64_t> step; // for a lesson, instead of `at`: the step, counted from 1 across all chapters
     std::string out;
+    bool force = false;
     PictureStyle style;
     std::uint64_t max_events = kMaxHistoryEvents;
 };
@@ -24,6 +25,9 @@ int write_shot(const ShotOptions& options, const PngPainter& paint_png) {
     const auto languages = load_languages_requiring(options.style.language);
     if (const int* code = std::get_if<int>(&languages)) return *code;
     const render::Catalog& catalog = std::get<Languages>(languages).find(options.style.language)->catalog;
+    guard_outputs({.inputs = files_of_argument(options.file),
+                   .outputs = {{"--out", options.out, picture_format(options.out)}},
+                   .force = options.force});
     show_reading(options.file);
     lesson::CompiledLesson lesson;
     std::variant<PictureSubject, file::Problem> loaded = file::Problem{};
@@ -39,12 +43,6 @@ int write_shot(const ShotOptions& options, const PngPainter& paint_png) {
         loaded = step_subject(lesson, lesson.last_with_number(*options.step), options.style.language);
     }
     if (const auto* problem = std::get_if<file::Problem>(&loaded)) return report_bad_input(options.file, *problem);
-    if (options.out != "-" && options.file != "-" && os::same_file(options.out, options.file)) {
-        return report_bad_usage("--out", options.step ? "is the lesson itself, expected another file"
-                                                      : "is the scenario itself, expected another file");
-    }
-    auto opened = os::AtomicFile::open(options.out);
-    if (const auto* error = std::get_if<std::string>(&opened)) return report_bad_input(options.out, "writing", *error);
 
     auto& subject = std::get<PictureSubject>(loaded);
     play_to(subject.run, subject.at, {options.step ? "--beat" : "--at", options.max_events});
@@ -59,10 +57,9 @@ int write_shot(const ShotOptions& options, const PngPainter& paint_png) {
     const auto painted = encode_picture(options.out, options.style.size, scenes, view.theme->background, paint_png);
     if (const auto* error = std::get_if<std::string>(&painted))
         return report_bad_input(options.out, "painting", *error);
-    end_progress();
-    auto& output = std::get<os::AtomicFile>(opened);
-    output.write(std::get<PictureBytes>(painted).bytes);
-    if (const auto error = output.commit()) return report_bad_input(options.out, "writing", *error);
+    if (const int code = write_output(options.out, std::get<PictureBytes>(painted).bytes, kExitSuccess);
+        code != kExitSuccess)
+        return code;
     // The picture is written even if the lesson has errors, because it helps to find them.
     return report_lesson_errors(options.file, lesson);
 }
@@ -78,6 +75,7 @@ void add_shot(Subcommand& program) {
     command.option("--beat", "N", "The end of this step of a lesson, counting from 1", options.step, as_unsigned);
     command.option("--out", "OUT", "X.png or X.svg; - writes SVG to standard output", options.out, as_picture_name)
         ->required();
+    add_force_option(command, options.force);
     add_style_options(command, options.style);
     add_max_events_option(command, options.max_events);
     command.set_handler([&](const MediaBackend& media) {

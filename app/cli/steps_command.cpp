@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "app/cli/command_outputs.h"
 #include "app/cli/event_limit.h"
 #include "app/cli/picture_subject.h"
 #include "app/cli/progress_line.h"
@@ -26,6 +27,7 @@ struct StepsOptions {
     std::optional<StepRange> steps;
     bool is_json = false;
     std::string out;
+    bool force = false;
     std::string extension = ".png";
     PictureStyle style;
     std::uint64_t max_events = kMaxHistoryEvents;
@@ -126,7 +128,7 @@ std::string listing_of(Slides& slides, const StepsOptions& options, const render
 
 int write_pictures(Slides& slides, const StepsOptions& options, const render::Catalog& catalog,
                    const PngPainter& paint_png) {
-    const bool is_archive = has_extension(options.out, ".zip");
+    const bool is_archive = names_zip_file(options.out);
     SlideFiles files(is_archive ? "" : options.out, options.extension);
     const render::Theme& theme = options.style.dark ? render::dark_theme() : render::light_theme();
     for (std::size_t index = 0; index < slides.size(); ++index) {
@@ -152,6 +154,9 @@ int list_steps(const StepsOptions& options, const PngPainter& paint_png) {
     const auto languages = load_languages_requiring(options.style.language);
     if (const int* code = std::get_if<int>(&languages)) return *code;
     const render::Catalog& catalog = std::get<Languages>(languages).find(options.style.language)->catalog;
+    guard_outputs({.inputs = files_of_argument(options.file),
+                   .outputs = {planned_slides(options.out, options.extension)},
+                   .force = options.force});
     show_reading(options.file);
     const OpenedFile opened = open_run_or_lesson(options.file);
     const auto* lesson = std::get_if<lesson::CompiledLesson>(&opened);
@@ -187,6 +192,7 @@ void add_steps(Subcommand& program) {
     command.option("--out", "FOLDER", "Write 001.png, 002.png … there, or into X.zip", options.out, as_folder_name);
     command.option("--format", "FORMAT", "png or svg; svg needs no display (default: png)", options.extension,
                    as_picture_extension);
+    add_force_option(command, options.force);
     add_style_options(command, options.style);
     add_max_events_option(command, options.max_events);
     command.set_handler([&](const MediaBackend& media) { return list_steps(options, media.paint_png); });

@@ -58,7 +58,7 @@ refused '--duration: is 3600000, expected at most' lab timeouts --heartbeat 1 --
 refused '--trials: gives 2000000 trials' lab failover --nodes 3,5 --trials 1000000
 refused '--out: would have 10 curves' lab failover --loss "$(seq -s, 10)" --out plot.svg
 refused 'nowhere/trials.csv: writing' lab timeouts --trials 1000000 --csv nowhere/trials.csv
-refused 'one.csv: writing: is also an input' lab failover --from one.csv --csv one.csv
+refused 'one.csv: writing: would replace an input' lab failover --from one.csv --csv one.csv
 refused 'one.csv: line 2: experiment is "failover"' lab writes --from one.csv
 refused '--nodes: is given with --from' lab failover --from one.csv --nodes 3
 refused 'lab: "fail" is not understood' lab fail

@@ -77,7 +77,7 @@ expect 0 lesson print asks.json --html --out handout.html
 [[ -s .out ]] && fail "--out also prints"
 expect 0 lesson print asks.json --html
 cmp -s .out handout.html || fail "--out writes something else than is printed"
-refused "--out: is the lesson itself" lesson print asks.json --out ./asks.json
+refused "./asks.json: writing: would replace an input" lesson print asks.json --out ./asks.json
 expect 0 lesson print walkthrough
 has .out "How Raft works"
 has .out "database"
@@ -99,14 +99,14 @@ refused "walkthrough: --beat: is 1000, expected" shot walkthrough --beat 1000 --
 refused '--beat: "two" is not understood' shot walkthrough --beat two --out b.svg
 refused "command line: shot needs --at or --beat" shot walkthrough --at 5 --beat 5 --out b.svg
 cp "$lessons/vote-refused.json" mine.svg
-refused "--out: is the lesson itself" shot mine.svg --beat 1 --out ./mine.svg
+refused "./mine.svg: writing: would replace an input" shot mine.svg --beat 1 --out ./mine.svg
 
 # A small lesson to begin from is valid, and never takes the place of a file.
 expect 0 lesson new mine.json
 expect 0 lesson check mine.json
 has .out "mine.json: valid, chapters: 1, steps: 3, languages: en, zh"
 echo mine >mine.json
-refused "mine.json: writing: already exists, expected the name of a new file" lesson new mine.json
+refused "mine.json: writing: already exists and is not an unchanged copy of the new lesson" lesson new mine.json
 has mine.json mine
 expect 0 lesson new -
 has .out '"misconceptions"'

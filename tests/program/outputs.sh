@@ -6,10 +6,10 @@ refused "nodir/x.json: writing: no such directory" run "$file" --state nodir/x.j
 refused "nodir/x.svg: writing: no such directory" shot "$file" --at 1 --out nodir/x.svg
 refused ".: writing: is a directory" run "$file" --events .
 refused "/proc/x.json: writing: " run "$file" --state /proc/x.json
-refused "--events: is the same file as --state" run "$file" --state a.json --events ./a.json
-refused "--events: is the same file as --state" run "$file" --state - --events -
+refused "./a.json: writing: is the output of both --state and --events" run "$file" --state a.json --events ./a.json
+refused "-: writing: is the output of both --state and --events" run "$file" --state - --events -
 cp "$file" mine.json
-refused "--state: is the scenario itself" run mine.json --state ./mine.json
+refused "./mine.json: writing: would replace an input" run mine.json --state ./mine.json
 
 # A disk that is full, found before or after the run; the other output is not left either.
 refused "/dev/full: writing: No space left on device" run "$file" --state /dev/full --events events.jsonl
@@ -26,7 +26,7 @@ has .err "raftarium: -: writing: No space left on device"
 
 # What was there stays, whole, when its successor does not fit.
 echo "old" >events.jsonl
-(ulimit -f 8 && "$program" run "$file" --events events.jsonl --state state.json >.out 2>.err)
+(ulimit -f 8 && "$program" run "$file" --events events.jsonl --state state.json --force >.out 2>.err)
 [ $? = 2 ] || fail "a file that grows too large is no failure"
 has .err "raftarium: events.jsonl: writing: "
 [ "$(cat events.jsonl)" = old ] || fail "a failed run touched the file that was there"
@@ -64,7 +64,7 @@ same closed.json open.json
 
 # A link to a file that does not exist yet stays a link.
 mkdir elsewhere && ln -s elsewhere/new.json link.json
-refused "--events: is the same file as --state" run "$file" --state link.json --events elsewhere/new.json
+refused "elsewhere/new.json: writing: is the output of both --state and --events" run "$file" --state link.json --events elsewhere/new.json
 expect 0 run "$file" --state link.json
 [ -L link.json ] || fail "a link was replaced"
 same elsewhere/new.json open.json
@@ -74,7 +74,7 @@ mkdir fixed && seq 100000 | tee mounted.json >fixed/a.json
 if unshare -rm true 2>/dev/null; then
     unshare -rm sh -c 'mount --bind mounted.json mounted.json && mount --bind fixed fixed &&
         mount --bind fixed/a.json fixed/a.json && mount -o remount,bind,ro fixed &&
-        "$0" run "$1" --state mounted.json >.out && "$0" run "$1" --state fixed/a.json >.out &&
+        "$0" run "$1" --state mounted.json --force >.out && "$0" run "$1" --state fixed/a.json --force >.out &&
         ! "$0" run "$1" --state fixed/b.json 2>.err' "$program" "$file" || fail "a file in its place was not written"
     same mounted.json open.json
     same fixed/a.json open.json

@@ -16,9 +16,9 @@ assert all(json.loads(clock)[host] > 0 for host, clock, _ in found)
 PY
 expect 0 run "$file" --shiviz -
 same run.log .out
-refused "--shiviz: is the same file as --events" run "$file" --events a.log --shiviz ./a.log
-refused "--shiviz: is the same file as --state" run "$file" --state - --shiviz -
+refused "./a.log: writing: is the output of both --events and --shiviz" run "$file" --events a.log --shiviz ./a.log
+refused "-: writing: is the output of both --state and --shiviz" run "$file" --state - --shiviz -
 cp "$file" mine.json
-refused "--shiviz: is the scenario itself" run mine.json --shiviz mine.json
+refused "mine.json: writing: would replace an input" run mine.json --shiviz mine.json
 refused "/dev/full: writing: No space left on device" run "$file" --shiviz /dev/full --state state.json
 finish

@@ -84,6 +84,18 @@ std::vector<render::Scene> Slides::picture(std::size_t index, const render::Cata
     return picture_of(subject, subject.run.at(subject.at), view, style, lesson_ ? nullptr : &caption);
 }
 
+PlannedOutput planned_slides(const std::string& path, const std::string& extension) {
+    const auto is_picture = [](std::string_view bytes) {
+        return png_format().matches(bytes) || svg_format().matches(bytes);
+    };
+    const auto is_slide_name = [](const std::string& name) {
+        constexpr std::size_t kDigits = 3;
+        if (name.find_first_not_of("0123456789") != kDigits) return false;
+        return name.substr(kDigits) == ".png" || name.substr(kDigits) == ".svg";
+    };
+    return {"--out", path, {"slides", is_picture}, OutputMembers{is_slide_name, extension}};
+}
+
 SlideFiles::SlideFiles(std::string folder, std::string extension)
     : folder_(std::move(folder)),
       extension_(std::move(extension)),

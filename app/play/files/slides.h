@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "app/play/files/still_picture.h"
+#include "app/system/output_guard.h"
 #include "app/system/zip.h"
 #include "raft/file/text/problem.h"
 
@@ -60,6 +61,9 @@ class Slides {
     std::vector<sim::Position> positions_;
     std::optional<PictureSubject> current_; // a lesson's step, or a copy of the run that ends between two actions
 };
+
+// Describes the slides in a folder or zip file for the guard of outputs. `extension` is ".png" or ".svg".
+PlannedOutput planned_slides(const std::string& path, const std::string& extension);
 
 // Puts the pictures of slides into a folder, or into a zip archive in memory.
 class SlideFiles {

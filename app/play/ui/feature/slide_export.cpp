@@ -2,7 +2,6 @@
 
 #include <utility>
 
-#include "app/framework/file_types.h"
 #include "app/play/session/play_overlays.h"
 #include "app/play/ui/feature/media_export.h"
 #include "app/play/ui/run_screen.h"
@@ -10,10 +9,6 @@
 
 namespace app {
 namespace {
-
-bool names_archive(const std::string& path) {
-    return normalized_extension(path) == ".zip";
-}
 
 // The job gets its own copy, because a file that is dropped on the window may replace the run.
 Slides slides_of_screen(const RunScreen& screen, sim::Range range) {
@@ -31,14 +26,22 @@ Slides slides_of_screen(const RunScreen& screen, sim::Range range) {
 
 void SlideExport::start(const Style& style, const SaveSlides& request) {
     problem_.reset();
-    job_.emplace(
-        Job{.slides = slides_of_screen(*play_state(workspace_).run, request.range),
-            .files = {names_archive(request.path) ? "" : request.path, workspace_.platform.paint_png ? ".png" : ".svg"},
-            .style = {.size = {kPictureWidth, kPictureHeight},
-                      .dark = style.theme.dark,
-                      .language = workspace_.settings.language,
-                      .presenting = style.presenting},
-            .path = request.path});
+    const std::string extension = workspace_.platform.paint_png ? ".png" : ".svg";
+    // A browser saves a download under a new name.
+    const auto refusal = workspace_.platform.downloads_files
+                             ? std::nullopt
+                             : find_output_refusal({.outputs = {planned_slides(request.path, extension)}});
+    if (refusal) {
+        problem_ = error_notice("error.export", refusal->path + ": " + refusal->message);
+        return;
+    }
+    job_.emplace(Job{.slides = slides_of_screen(*play_state(workspace_).run, request.range),
+                     .files = {names_zip_file(request.path) ? "" : request.path, extension},
+                     .style = {.size = {kPictureWidth, kPictureHeight},
+                               .dark = style.theme.dark,
+                               .language = workspace_.settings.language,
+                               .presenting = style.presenting},
+                     .path = request.path});
 }
 
 std::optional<Notice> SlideExport::find_stops(Job& job) const {
@@ -66,7 +69,7 @@ std::optional<Notice> SlideExport::save_next_picture(Job& job) const {
 }
 
 Actions SlideExport::finish(Job& job) const {
-    if (names_archive(job.path)) {
+    if (names_zip_file(job.path)) {
         return {ShowDialog{Dialog::None},
                 OfferTextFile{.file_name = std::filesystem::path(job.path).filename().string(),
                               .text = job.files.finish_archive(),

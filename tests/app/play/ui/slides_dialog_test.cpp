@@ -1,6 +1,7 @@
 // The window saves the steps of a run or lesson as pictures.
 #include <gmock/gmock.h>
 
+#include "app/system/file_system.h"
 #include "app/system/zip.h"
 #include "tests/app/interface.h"
 
@@ -33,6 +34,18 @@ TEST(SlidesDialog, saves_each_step_of_a_lesson_in_an_archive) {
     save_slides(ui, ui.folder() / "steps.zip");
     const app::ZipReader archive({.bytes = read_text_file(ui.folder() / "steps.zip")}, 100);
     EXPECT_EQ(archive.entries().size(), ui.lesson()->lesson().steps.size());
+}
+
+TEST(SlidesDialog, leaves_an_archive_with_other_files_alone) {
+    Interface ui({.lesson = "vote-refused"});
+    app::ZipWriter writer;
+    writer.add("answers.txt", "raftarium-answers:");
+    const std::string hand_ins = writer.finish();
+    const std::filesystem::path path = ui.folder() / "submissions.zip";
+    ASSERT_FALSE(app::write_whole_file(path.string(), hand_ins));
+    save_slides(ui, path);
+    EXPECT_EQ(ui.overlays().dialog, app::PlayDialog::Slides);
+    EXPECT_EQ(read_text_file(path), hand_ins);
 }
 
 TEST(SlidesDialog, stays_open_and_writes_nothing_if_there_are_too_many_steps) {
