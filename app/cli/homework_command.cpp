@@ -74,6 +74,14 @@ void guard_marks(const HomeworkOptions& options, const Languages& languages) {
                    .force = options.force});
 }
 
+// `download` must have a gradebook.
+void set_gradebook(const HomeworkOptions& options, Download download, Marking& marking) {
+    const std::string column = download.gradebook->find_assignment(options.column);
+    marking.add(std::move(download));
+    if (!column.empty()) marking.choose_column(column);
+    marking.set_replaces_grades(options.replaces_grades);
+}
+
 int add_gradebook(const HomeworkOptions& options, Marking& marking) {
     DownloadReader reader({&options.gradebook, 1});
     reader.read_next();
@@ -90,14 +98,11 @@ int add_gradebook(const HomeworkOptions& options, Marking& marking) {
                                 "or of Canvas's gradebook export");
     }
     if (book->problem()) return report_bad_input(options.gradebook, *book->problem());
-    const std::string column = book->find_assignment(options.column);
-    if (column.empty() && !options.column.empty()) {
+    if (!options.column.empty() && book->find_assignment(options.column).empty()) {
         return report_bad_input(options.gradebook, "line 1",
                                 "has no single assignment of that name, expected the one that --column names");
     }
-    marking.add(std::move(reader.download()));
-    if (!column.empty()) marking.choose_column(column);
-    marking.set_replaces_grades(options.replaces_grades);
+    set_gradebook(options, std::move(reader.download()), marking);
     return kExitSuccess;
 }
 
@@ -106,6 +111,39 @@ void finish_marking(Marking& marking) {
         marking.step();
         show_progress("marking", marking.marked_count(), marking.received().size());
     }
+}
+
+// Lets the grades that the teacher has corrected in an earlier output of --filled count as those of the gradebook, so
+// that they are kept and flagged.
+void keep_corrections(const HomeworkOptions& options, Marking& marking) {
+    const bool is_file = os::status_of(options.filled).value_or(os::FileStatus{}).kind == os::FileStatus::Kind::Regular;
+    if (!is_file || os::is_standard_output(options.filled)) return;
+    const auto bytes = read_whole_file(options.filled);
+    if (!std::holds_alternative<std::string>(bytes)) return;
+    const std::optional<Gradebook> earlier =
+        Gradebook::recognize(read_csv(std::get<std::string>(bytes)), options.filled);
+    if (!earlier) return;
+
+    // If Canvas has no column for the assignment, the earlier call has named one after its title.
+    std::string header = marking.column();
+    for (const auto& [language, title] : marking.assignment()->title.all()) {
+        if (header.empty() && earlier->has_column(lesson::strip_markup(title))) header = lesson::strip_markup(title);
+    }
+    if (header.empty() && !earlier->is_moodle()) return;
+    Download corrected;
+    corrected.gradebook = *marking.gradebook();
+    const auto [conflicting, unmarked] = corrected.gradebook->adopt_corrections(
+        *earlier, marking.results().grades, header, practice::max_points(*marking.assignment()));
+    std::vector<std::string> notes;
+    if (conflicting > 0 && !options.replaces_grades) {
+        notes.push_back(fmt::format("grades that differ from those in {}: {}; the ones in this file are kept",
+                                    options.gradebook, conflicting));
+    }
+    if (unmarked > 0)
+        notes.push_back(fmt::format("earlier grades of students without a total: {}; they are kept", unmarked));
+    report_notes(options.filled, notes);
+    set_gradebook(options, std::move(corrected), marking);
+    finish_marking(marking);
 }
 
 // Returns whether all marked work is from one student. The members of a group count as one.
@@ -206,6 +244,7 @@ int mark(const HomeworkOptions& options, const practice::Assignment& assignment,
         return report_bad_input(options.gradebook, *marking.gradebook()->problem());
     if (!options.gradescope.empty() && !is_one_submission(marking))
         throw OptionError{"--gradescope", "is given the work of several students, expected one submission"};
+    if (!options.filled.empty()) keep_corrections(options, marking);
     return write_marks(options, marking, languages.get(options.language));
 }
 
@@ -253,7 +292,7 @@ void add_mark(Subcommand& program) {
     command.option("--gradebook", "FILE", "Moodle's grading worksheet or Canvas's gradebook export", options.gradebook);
     command.option("--filled", "OUT", "Write that file with the grades filled in", options.filled);
     command.parser().add_flag("--replace-grades", options.replaces_grades,
-                              "Also replace the different grades that the gradebook already has");
+                              "Also replace the different grades in the gradebook and in an earlier --filled file");
     command.option("--column", "NAME", "The assignment in Canvas (default: the one with the same title)",
                    options.column);
     command.option("--gradescope", "OUT", "Write results.json for one submission to Gradescope", options.gradescope);

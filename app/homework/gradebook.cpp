@@ -33,6 +33,12 @@ std::string grade_cell(double points) {
     return fmt::format("{:.2f}", points);
 }
 
+// `cell` is a result of grade_cell(). A spreadsheet may have written the same grade in another way.
+bool is_same_grade(std::string_view typed, const std::string& cell) {
+    const std::optional<double> points = decimal_in(file::normalize_text(typed));
+    return points && grade_cell(*points) == cell;
+}
+
 // "Family, Given" and "given family" have the same key.
 std::string search_key(std::string_view text) {
     std::string plain = file::normalize_text(text);
@@ -211,15 +217,14 @@ std::map<std::string, std::string> Gradebook::differing_grades(const std::map<st
     for (const ListedStudent& student : students_) {
         const std::string earlier = file::normalize_text(sheet_.records[student.record][column]);
         const std::optional<std::string> cell = new_cell(student, grades, column, max_points);
-        if (earlier.empty() || !cell) continue;
-        const std::optional<double> points = decimal_in(earlier);
-        if (!points || grade_cell(*points) != *cell) differing[student.account.id] = file::printable(earlier);
+        if (!earlier.empty() && cell && !is_same_grade(earlier, *cell))
+            differing[student.account.id] = file::printable(earlier);
     }
     return differing;
 }
 
-std::string Gradebook::filled(const std::map<std::string, double>& grades, const std::string& header,
-                              int max_points) const {
+// Returns a copy in which every record has a cell for the grade.
+Sheet Gradebook::sheet_with_column(const std::string& header, int max_points) const {
     Sheet sheet = sheet_;
     const std::size_t width = sheet.records.front().cells.size();
     const std::size_t column = column_for(header);
@@ -231,11 +236,54 @@ std::string Gradebook::filled(const std::map<std::string, double>& grades, const
         const bool looks_like_formula = header.find_first_of("=+-@") == 0;
         sheet.records.front().cells[column] = looks_like_formula ? '\'' + header : header;
     }
+    return sheet;
+}
+
+std::string Gradebook::filled(const std::map<std::string, double>& grades, const std::string& header,
+                              int max_points) const {
+    Sheet sheet = sheet_with_column(header, max_points);
+    const std::size_t column = column_for(header);
     for (const ListedStudent& student : students_) {
         if (auto cell = new_cell(student, grades, column, max_points))
             sheet.records[student.record].cells[column] = std::move(*cell);
     }
     return write_csv(sheet);
+}
+
+Gradebook::Corrections Gradebook::adopt_corrections(const Gradebook& earlier,
+                                                    const std::map<std::string, double>& grades,
+                                                    const std::string& header, int max_points) {
+    if (earlier.is_moodle_ != is_moodle_ || earlier.problem_ || (!is_moodle_ && !earlier.has_column(header))) return {};
+    const std::size_t column = column_for(header);
+    const std::size_t earlier_column = earlier.column_for(header);
+    sheet_ = sheet_with_column(header, max_points);
+    // The comments are in Moodle's last column, if the assignment has them.
+    const std::vector<std::string>& headers = sheet_.records.front().cells;
+    const std::size_t last = headers.size() - 1;
+    const bool may_have_comments =
+        is_moodle_ && last > column + 1 && earlier.sheet_.records.front()[last] == headers[last];
+
+    std::map<std::string, std::size_t> records_by_id;
+    for (const ListedStudent& student : students_)
+        records_by_id.emplace(student.account.id, student.record);
+    Corrections corrections;
+    for (const ListedStudent& student : earlier.students_) {
+        const auto found = records_by_id.find(student.account.id);
+        if (found == records_by_id.end()) continue;
+        const Sheet::Record& typed = earlier.sheet_.records[student.record];
+        std::vector<std::string>& cells = sheet_.records[found->second].cells;
+        if (may_have_comments && cells[last].empty()) cells[last] = typed[last];
+
+        const std::string grade = file::normalize_text(typed[earlier_column]);
+        const std::optional<std::string> marked = earlier.new_cell(student, grades, earlier_column, max_points);
+        if (grade.empty() || (marked && is_same_grade(grade, *marked))) continue;
+        const std::string own = file::normalize_text(cells[column]);
+        if (own == grade || (decimal_in(own) && decimal_in(own) == decimal_in(grade))) continue;
+        if (!own.empty()) ++corrections.conflicting;
+        if (!marked) ++corrections.unmarked;
+        cells[column] = typed[earlier_column];
+    }
+    return corrections;
 }
 
 } // namespace app

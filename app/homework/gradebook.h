@@ -38,6 +38,16 @@ class Gradebook {
     std::map<std::string, std::string> differing_grades(const std::map<std::string, double>& grades,
                                                         const std::string& header, int max_points) const;
 
+    // The adopted grades that the teacher should be told about.
+    struct Corrections {
+        std::size_t conflicting = 0; // this gradebook had a different grade
+        std::size_t unmarked = 0;    // the student has no mark, so nothing flags the grade
+    };
+    // Takes over what the teacher has typed into `earlier`, which filled() wrote: each grade other than the one in
+    // `grades`, and Moodle's feedback comments.
+    Corrections adopt_corrections(const Gradebook& earlier, const std::map<std::string, double>& grades,
+                                  const std::string& header, int max_points);
+
   private:
     // Each returns whether the sheet is from its platform.
     bool read_moodle();
@@ -45,6 +55,7 @@ class Gradebook {
 
     bool is_from_group(const MarkRow& row) const;
     std::size_t column_for(const std::string& header) const;
+    Sheet sheet_with_column(const std::string& header, int max_points) const;
     std::optional<std::string> new_cell(const ListedStudent& student, const std::map<std::string, double>& grades,
                                         std::size_t column, int max_points) const;
 

@@ -355,6 +355,7 @@ class Marking(unittest.TestCase):
         write({"Rot_101_assignsubmission_file_a.txt": LINE[2], moodle(1): LINE[1], "book.csv": worksheet([record])})
         self.assertEqual(self.grades(moodle(1), "--gradebook", "book.csv", column=5), ["100.00"])
         write({moodle(2): LINE[2]})
+        os.remove("filled.csv")  # its grade would be kept
         self.assertEqual(self.grades("Rot_101_assignsubmission_file_a.txt", moodle(2), "--gradebook", "book.csv",
                                      column=5), [""])
 
@@ -392,6 +393,32 @@ class Marking(unittest.TestCase):
         self.assertEqual(self.grades(*arguments, "--replace-grades"), ["100.00"] * 5)
         self.assertEqual(self.rows("flags", *arguments, "--replace-grades")[0], (["grade_replaced"],))
         self.assertIn("--gradebook", self.mark("moodle.zip", "--replace-grades", code=2).stderr)
+
+    def test_what_the_teacher_has_typed_into_the_filled_file_stays(self):
+        write({"moodle.zip": packed({moodle(student): LINE[student] for student in (1, 2, 3)}),
+               "book.csv": worksheet([participant(1), participant(2, grade="40"), participant(3), participant(4)])})
+        arguments = ("moodle.zip", "--gradebook", "book.csv")
+        self.assertEqual(self.grades(*arguments), ["100.00", "40", "100.00", ""])
+        records = table("filled.csv")[1:]
+        records[0][4], records[1][4], records[3][4], records[0][-1] = "55", "45", "10", "Half is copied"
+        write({"filled.csv": worksheet(records)})
+        self.assertRegex(self.mark(*arguments, "--filled", "filled.csv").stderr,
+                         "differ from those in book.csv: 1;.*\n.*without a total: 1;")
+        self.assertEqual(self.rows("flags earlier_grade", *arguments, "--filled", "filled.csv"),
+                         [(["grade_kept"], "55"), (["grade_kept"], "45"), (None, None), (None, None)])
+        self.assertEqual(table("filled.csv")[1:], records)
+        self.assertEqual(self.grades(*arguments, "--replace-grades"), ["100.00"] * 3 + ["10"])
+        # A correction in a newer download counts more than the mark that the filled file still has.
+        write({"book.csv": worksheet([participant(1, grade="70")])})
+        self.assertEqual(self.grades(*arguments), ["70"])
+
+    def test_a_correction_in_a_new_column_for_canvas_stays(self):
+        write({"a.txt": LINE[1], "book.csv": "Student,ID,Section\nStudent 1,501,S\n"})
+        arguments = ("a.txt", "--gradebook", "book.csv")
+        self.assertEqual(self.grades(*arguments, column=3), ["8.00"])
+        write({"filled.csv": pathlib.Path("filled.csv").read_bytes().replace(b"8.00", b"3")})
+        self.assertEqual(self.rows("flags", *arguments, "--filled", "filled.csv"), [(["grade_kept"],)])
+        self.assertEqual(table("filled.csv")[1], ["Student 1", "501", "S", "3"])
 
     def test_canvas_keeps_a_different_grade_too(self):
         title = json.loads(ASSIGNMENT.read_bytes())["title"]["en"]
