@@ -107,7 +107,10 @@ int check_files(const CheckOptions& options) {
 } // namespace
 
 void add_check(Subcommand& program) {
-    Subcommand& command = program.add_subcommand("check", "Check Raft's safety properties");
+    Subcommand& command =
+        program.add_subcommand("check", "Check Raft's safety properties",
+                               {{kExitSuccess, "every run has passed"},
+                                {kExitCheckFailed, "a run has failed, or has too little data to pass"}});
     auto& options = command.make_options<CheckOptions>();
     command.parser().add_option("FILE", options.files,
                                 "Scenarios, traces or logs to check (default: random fault schedules)");

@@ -44,7 +44,8 @@ int write_code(const CodeOptions& options) {
 } // namespace
 
 void add_code(Subcommand& program) {
-    Subcommand& command = program.add_subcommand("code", "Write Figure 2 as a Python program that plays a cluster");
+    Subcommand& command = program.add_subcommand("code", "Write Figure 2 as a Python program that plays a cluster",
+                                                 {{kExitSuccess, "the program was written"}});
     auto& options = command.make_options<CodeOptions>();
     command.option("--out", "OUT", "The file to write, such as raft.py (default: standard output)", options.out);
     add_force_option(command, options.force);

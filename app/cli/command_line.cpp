@@ -60,10 +60,8 @@ std::variant<int, StartupRequest> run_command_line(int argc, const char* const* 
     app.set_version_flag("--version", version_line(), "Print the version and exit");
     app.allow_windows_style_options(false); // a path may begin with a slash
     app.require_subcommand(0, 1);
-    app.footer(
-        "Exit code 0: success. 1: a safety property of Raft was violated, a check\n"
-        "failed, or a recording plays differently than before. 2: bad usage or bad\n"
-        "input; a one-line message says where.");
+    app.footer(exit_codes_help({{kExitSuccess, "the window was closed"}}) +
+               "\nThe --help of each subcommand lists its own exit codes.");
     // For packaging: the manual page and the icon.
     app.add_flag("--man")->group("");
     app.add_flag("--icon")->group("");

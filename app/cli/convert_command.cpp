@@ -50,7 +50,8 @@ int convert_log(const ConvertOptions& options) {
 } // namespace
 
 void add_convert(Subcommand& program) {
-    Subcommand& command = program.add_subcommand("convert", "Convert another program's log into a trace");
+    Subcommand& command = program.add_subcommand("convert", "Convert another program's log into a trace",
+                                                 {{kExitSuccess, "the trace was written"}});
     auto& options = command.make_options<ConvertOptions>();
     command.parser()
         .add_option("FILE", options.files,

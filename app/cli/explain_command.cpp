@@ -189,7 +189,8 @@ int explain_run(const ExplainOptions& options) {
 } // namespace
 
 void add_explain(Subcommand& program) {
-    Subcommand& command = program.add_subcommand("explain", "Explain why something happened in a run, or why not");
+    Subcommand& command = program.add_subcommand("explain", "Explain why something happened in a run, or why not",
+                                                 {{kExitSuccess, "the question was answered"}});
     auto& options = command.make_options<ExplainOptions>();
     command.parser().add_option("FILE", options.file, "A scenario or a trace; - is standard input")->required();
     command.option("--at", "MS", "The moment, in simulated ms", options.at, as_time)->required();

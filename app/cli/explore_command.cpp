@@ -11,7 +11,9 @@
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
 #include "app/play/files/open_document.h"
+#include "app/play/lesson/counterexample.h"
 #include "app/play/text/flaw_text.h"
+#include "app/system/assets.h"
 #include "app/system/exit_code.h"
 #include "app/system/os/atomic_file.h"
 #include "raft/lesson/condition_json.h"
@@ -23,6 +25,7 @@ namespace {
 constexpr std::uint64_t kDefaultSeconds = 30;
 constexpr std::uint64_t kWorkPerSlice = 200'000;
 constexpr sim::Time kMaxStartTime = 3600 * sim::kSecond;
+constexpr int kExitInterrupted = 128 + SIGINT; // as a shell reports it
 
 struct ExploreOptions {
     std::optional<std::string> file;
@@ -109,12 +112,22 @@ std::string search_report(const explore::Explorer& explorer, const render::Catal
     return lesson::strip_markup(report);
 }
 
-int search_exit_code(bool has_found, bool has_goal) {
-    constexpr int kExitInterrupted = 128 + SIGINT; // as a shell reports it
-    if (was_interrupted != 0 && !has_found) return kExitInterrupted;
+int search_exit_code(const explore::Explorer& explorer) {
     // A goal is something to reach; without one, a finding is a violation.
-    const bool has_succeeded = has_goal ? has_found : !has_found;
-    return has_succeeded ? kExitSuccess : kExitCheckFailed;
+    const bool has_goal = explorer.request().goal.has_value();
+    if (explorer.finding()) return has_goal ? kExitSuccess : kExitCheckFailed;
+    if (explorer.status() == explore::Explorer::Status::Proved) return has_goal ? kExitCheckFailed : kExitSuccess;
+    return was_interrupted != 0 ? kExitInterrupted : kExitUndecided;
+}
+
+// A search that finds nothing must not make a harmful flaw look harmless.
+void name_stored_counterexamples(const explore::Flaws& flaws) {
+    for (const explore::Flaw& flaw : flaws) {
+        const std::string_view id = explore::id_of(flaw);
+        const std::string path = counterexample_path(find_assets().value_or(""), id).string();
+        if (os::status_of(path))
+            report_notes(id, std::array{"this search found no counterexample, but one is stored in " + path});
+    }
 }
 
 int explore_cluster(const ExploreOptions& options) {
@@ -135,20 +148,27 @@ int explore_cluster(const ExploreOptions& options) {
     if (!max_seconds && !ends_by_itself) max_seconds = kDefaultSeconds;
     search(explorer, max_seconds);
     const bool has_found = explorer.finding().has_value();
-    const int code = search_exit_code(has_found, options.goal.has_value());
+    const int code = search_exit_code(explorer);
     if (has_found && !options.out.empty()) {
         const int written = write_output(options.out, file::write_scenario(explorer.finding()->scenario), code);
         const bool has_write_failed = written != code;
         if (has_write_failed || os::is_standard_output(options.out)) return written;
     }
     const sim::NodeNames names = has_found ? explorer.finding()->scenario.config.names : sim::NodeNames();
-    return print(search_report(explorer, catalog.with_names(names)), code);
+    const int printed = print(search_report(explorer, catalog.with_names(names)), code);
+    if (!has_found && !options.goal) name_stored_counterexamples(explorer.request().flaws);
+    return printed;
 }
 
 } // namespace
 
 void add_explore(Subcommand& program) {
-    Subcommand& command = program.add_subcommand("explore", "Search all orders of events for a run that breaks Raft");
+    Subcommand& command =
+        program.add_subcommand("explore", "Search all orders of events for a run that breaks Raft",
+                               {{kExitSuccess, "proved that nothing breaks; with --goal, a run reaches it"},
+                                {kExitCheckFailed, "a run breaks Raft; with --goal, proved that none reaches it"},
+                                {kExitUndecided, "nothing was found, and nothing was proved"},
+                                {kExitInterrupted, "Ctrl C ended the search before it found a run"}});
     auto& options = command.make_options<ExploreOptions>();
     command.option("FILE", "TEXT", "A scenario to continue (default: a new cluster)", options.file);
     command.option("--at", "MS", "The moment of FILE from which to search (default: its end)", options.at, as_time);

@@ -211,13 +211,16 @@ int record_film(const FilmOptions& options, const FilmWriterFactory& start_film)
     }
     show_progress("encoding");
     if (const auto error = writer.finish()) return report_bad_input(options.out, "film", *error);
-    return kExitSuccess;
+    return options.steps ? report_lesson_errors(options.file, *parts.front().lesson) : kExitSuccess;
 }
 
 } // namespace
 
 void add_film(Subcommand& program) {
-    Subcommand& command = program.add_subcommand("film", "Record a film of a run or lesson; needs ffmpeg");
+    Subcommand& command =
+        program.add_subcommand("film", "Record a film of a run or lesson; needs ffmpeg",
+                               {{kExitSuccess, "the film was written"},
+                                {kExitCheckFailed, "the film was written, but the lesson has errors"}});
     auto& options = command.make_options<FilmOptions>();
     command.parser().add_option("FILE", options.file, "A scenario, or a lesson; - is standard input")->required();
     command.option("--from", "MS", "Start time, in simulated ms (default: 0)", options.from, as_time);

@@ -111,7 +111,10 @@ int find_words(const FindOptions& options, FindEntryLister list_entries) {
 } // namespace
 
 void add_find(Subcommand& program) {
-    Subcommand& command = program.add_subcommand("find", "Answer a question about Raft, or find a lesson");
+    Subcommand& command =
+        program.add_subcommand("find", "Answer a question about Raft, or find a lesson",
+                               {{kExitSuccess, "the search ran, even without a result; the file is valid"},
+                                {kExitCheckFailed, "with --check, a question has a wrong link or condition"}});
     auto& options = command.make_options<FindOptions>();
     command.parser().add_option("WORDS", options.words, "A question or a name, in English or Chinese");
     command.option("--lang", "LANG", "The language of the answers: en, zh … (default: en)", options.language);

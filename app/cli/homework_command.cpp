@@ -279,7 +279,9 @@ HomeworkOptions& add_homework_options(Subcommand& command, HomeworkHandler handl
 } // namespace
 
 void add_mark(Subcommand& program) {
-    Subcommand& command = program.add_subcommand("mark", "Mark what students have handed in, as a CSV table");
+    Subcommand& command =
+        program.add_subcommand("mark", "Mark what students have handed in, as a CSV table",
+                               {{kExitSuccess, "the marks were written, even if some rows need attention"}});
     HomeworkOptions& options = add_homework_options(command, mark);
     command.parser()
         .add_option("FILE", options.files, "Files with answers, folders, zip files, or the table of a form")
@@ -300,7 +302,8 @@ void add_mark(Subcommand& program) {
 
 void add_worksheet(Subcommand& program) {
     Subcommand& command =
-        program.add_subcommand("worksheet", "Write the questions of an assignment as a page for printing");
+        program.add_subcommand("worksheet", "Write the questions of an assignment as a page for printing",
+                               {{kExitSuccess, "the sheets were written"}});
     HomeworkOptions& options = add_homework_options(command, print_worksheets);
     command.option("--variants", "N", "The number of different sheets (default: 1)", options.variants,
                    as_number<int, 1, kMaxWorksheets>);

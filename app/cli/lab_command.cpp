@@ -367,7 +367,8 @@ void reject_unused_options(Subcommand& command) {
 
 void add_lab(Subcommand& program) {
     Subcommand& command =
-        program.add_subcommand("lab", "Measure many runs of an experiment; without one, list the experiments");
+        program.add_subcommand("lab", "Measure many runs of an experiment; without one, list the experiments",
+                               {{kExitSuccess, "the results were written"}});
     auto& options = command.make_options<LabOptions>();
     const auto as_trial = as_number<lab::TrialNumber, 0, lab::kMaxTrialNumber>;
     command.parser().add_option("EXPERIMENT", options.experiment, "A name, or a file; - is standard input");

@@ -174,21 +174,28 @@ int print_lesson(const LessonPrintOptions& options) {
 } // namespace
 
 void add_lesson(Subcommand& program) {
-    Subcommand& command = program.add_subcommand("lesson", "Check, print or create lessons");
+    Subcommand& command = program.add_subcommand(
+        "lesson", "Check, print or create lessons",
+        {{kExitSuccess, "success"}, {kExitCheckFailed, "check or print has found errors in a lesson"}});
     command.parser().require_subcommand(1);
 
-    Subcommand& check = command.add_subcommand("check", "Report errors in lessons");
+    Subcommand& check =
+        command.add_subcommand("check", "Report errors in lessons",
+                               {{kExitSuccess, "every lesson is valid"}, {kExitCheckFailed, "a lesson has errors"}});
     auto& files = check.make_options<std::vector<std::string>>();
     check.parser().add_option("FILE", files, "Lesson files, or names of built-in lessons")->required();
     check.set_handler([&](const MediaBackend&) { return check_lessons(files); });
 
-    Subcommand& create = command.add_subcommand("new", "Create a small lesson to start from");
+    Subcommand& create = command.add_subcommand("new", "Create a small lesson to start from",
+                                                {{kExitSuccess, "the lesson was written"}});
     auto& new_options = create.make_options<NewLessonOptions>();
     create.parser().add_option("FILE", new_options.file, "The file to create; - is standard output")->required();
     add_force_option(create, new_options.force);
     create.set_handler([&](const MediaBackend&) { return new_lesson(new_options); });
 
-    Subcommand& print = command.add_subcommand("print", "Print a lesson's steps as text");
+    Subcommand& print = command.add_subcommand(
+        "print", "Print a lesson's steps as text",
+        {{kExitSuccess, "the lesson was printed"}, {kExitCheckFailed, "the lesson was printed, but has errors"}});
     auto& options = print.make_options<LessonPrintOptions>();
     print.parser().add_option("LESSON", options.lesson, "A lesson file, or the name of a built-in lesson")->required();
     print.parser().add_flag("--html", options.html, "Print a web page with a picture for each step");

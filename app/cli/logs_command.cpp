@@ -266,6 +266,9 @@ int answer(const LogsOptions& options) {
         scenario.config.names = file::closest_names(answers.cluster.labels);
         const int code = write_output(options.out, file::write_scenario(scenario), kExitSuccess);
         if (code != kExitSuccess || os::is_standard_output(options.out)) return code;
+    } else if (!options.out.empty()) {
+        report_notes(options.out,
+                     std::array{std::string("is not written, because no run that produces these logs is known")});
     }
     const std::string notes = reading_notes(typed, catalog);
     if (options.json && !notes.empty()) report_notes(source, std::array{notes});
@@ -278,7 +281,8 @@ int answer(const LogsOptions& options) {
 
 void add_logs(Subcommand& program) {
     Subcommand& command =
-        program.add_subcommand("logs", "Say whether logs can occur, who can be elected, and what is committed");
+        program.add_subcommand("logs", "Say whether logs can occur, who can be elected, and what is committed",
+                               {{kExitSuccess, "the questions were answered, even if the logs cannot occur"}});
     auto& options = command.make_options<LogsOptions>();
     command.parser()
         .add_option(

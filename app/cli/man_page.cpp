@@ -50,12 +50,22 @@ std::string options_of(const CLI::App& command) {
     return text;
 }
 
+// The footer of a command's help has a line for each exit code.
+std::string exit_codes_of(const CLI::App& command) {
+    std::string text = ".PP\n";
+    for (const char c : escape(command.get_footer())) {
+        text += c;
+        if (c == '\n') text += ".br\n";
+    }
+    return text + '\n';
+}
+
 std::string commands_of(const CLI::App& app, const std::string& prefix) {
     std::string text;
     for (const CLI::App* command : visible_commands(app)) {
         const std::string name = prefix + command->get_name();
         text += fmt::format(".SS {}\n{}\n{}", escape(name), escape(command->get_description()), options_of(*command));
-        text += commands_of(*command, name + ' ');
+        text += exit_codes_of(*command) + commands_of(*command, name + ' ');
     }
     return text;
 }
@@ -72,10 +82,8 @@ std::string man_page(const CLI::App& app) {
     for (const CLI::App* command : visible_commands(app)) {
         text += ".br\n.B " + escape(name + ' ' + command->get_name()) + "\n\\fI...\\fR\n";
     }
-    text += ".SH OPTIONS\n" + options_of(app);
-    text += ".SH COMMANDS\n" + commands_of(app, "");
-    if (const std::string footer = app.get_footer(); !footer.empty()) text += ".SH NOTES\n" + escape(footer) + '\n';
-    return text;
+    text += ".SH OPTIONS\n" + options_of(app) + exit_codes_of(app);
+    return text + ".SH COMMANDS\n" + commands_of(app, "");
 }
 
 } // namespace app

@@ -69,7 +69,8 @@ int write_web_page(const WebPageOptions& options) {
 } // namespace
 
 void add_page(Subcommand& program) {
-    Subcommand& command = program.add_subcommand("page", "Save a file as a web page that opens it");
+    Subcommand& command = program.add_subcommand("page", "Save a file as a web page that opens it",
+                                                 {{kExitSuccess, "the page was written"}});
     auto& options = command.make_options<WebPageOptions>();
     command.parser()
         .add_option("FILE", options.file,

@@ -177,19 +177,22 @@ int play(const RunOptions& options, const file::Scenario& scenario, sim::Time un
     if (state) state->file.write(final_state);
     if (const auto code = commit_outputs(outputs)) return *code;
 
-    // Scripts rely on this exit code being about the properties alone; `check` also fails for a wrong answer.
-    const int code =
-        checked_run.verdict.violations.empty() && !checked_run.differs_at ? kExitSuccess : kExitCheckFailed;
+    const check::Verdict& verdict = checked_run.verdict;
+    const bool has_failed = !verdict.violations.empty() || verdict.wrong_answer || checked_run.differs_at;
+    const int code = has_failed ? kExitCheckFailed : kExitSuccess;
     const bool writes_to_stdout =
         std::ranges::any_of(outputs, [](const Output* output) { return os::is_standard_output(output->path); });
-    return writes_to_stdout ? code : print(summary_of(checked_run, scenario), code);
+    if (!writes_to_stdout) return print(summary_of(checked_run, scenario), code);
+    // The output alone may not show why the run has failed.
+    if (has_failed) report_notes(options.file, std::array{raftarium::describe(checked_run)});
+    return code;
 }
 
 int run(const RunOptions& options) {
-    guard_outputs(output_plan_of(options));
     show_reading(options.file);
     auto loaded = load_scenario(options.file);
     if (const auto* problem = std::get_if<file::Problem>(&loaded)) return report_bad_input(options.file, *problem);
+    guard_outputs(output_plan_of(options));
     report_notes(options.file, std::get<file::Scenario>(loaded).config);
     auto& scenario = std::get<file::Scenario>(loaded);
     if (options.seed) {
@@ -204,7 +207,10 @@ int run(const RunOptions& options) {
 } // namespace
 
 void add_run(Subcommand& program) {
-    Subcommand& command = program.add_subcommand("run", "Play a scenario without a window and save the results");
+    Subcommand& command =
+        program.add_subcommand("run", "Play a scenario without a window and save the results",
+                               {{kExitSuccess, "no violation was found"},
+                                {kExitCheckFailed, "a violation, or a recording that now plays differently"}});
     auto& options = command.make_options<RunOptions>();
     command.parser().add_option("FILE", options.file, "A scenario or a trace; - is standard input")->required();
     command.option("--until", "MS", "When the run ends, in simulated ms (default: the scenario's)", options.until,

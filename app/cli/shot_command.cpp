@@ -68,7 +68,9 @@ int write_shot(const ShotOptions& options, const PngPainter& paint_png) {
 
 void add_shot(Subcommand& program) {
     Subcommand& command =
-        program.add_subcommand("shot", "Render one moment of a scenario or lesson; .svg needs no display");
+        program.add_subcommand("shot", "Render one moment of a scenario or lesson; .svg needs no display",
+                               {{kExitSuccess, "the picture was written"},
+                                {kExitCheckFailed, "the picture was written, but the lesson has errors"}});
     auto& options = command.make_options<ShotOptions>();
     command.parser().add_option("FILE", options.file, "A scenario, or a lesson; - is standard input")->required();
     command.option("--at", "MS", "The moment of a scenario, in simulated ms", options.at, as_time);

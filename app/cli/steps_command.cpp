@@ -180,7 +180,10 @@ int list_steps(const StepsOptions& options, const PngPainter& paint_png) {
 } // namespace
 
 void add_steps(Subcommand& program) {
-    Subcommand& command = program.add_subcommand("steps", "List the steps of a run or lesson, or save them as slides");
+    Subcommand& command =
+        program.add_subcommand("steps", "List the steps of a run or lesson, or save them as slides",
+                               {{kExitSuccess, "the steps were listed, even if one names a violation"},
+                                {kExitCheckFailed, "the steps were listed, but the lesson has errors"}});
     auto& options = command.make_options<StepsOptions>();
     command.parser()
         .add_option("FILE", options.file, "A scenario, a trace or a lesson; - is standard input")

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "raft/core/join.h"
 #include "raft/file/text/numbers.h"
 
 namespace app {
@@ -41,8 +42,19 @@ bool has_extension(std::string_view name, std::string_view extension) {
            std::ranges::equal(name.substr(name.size() - extension.size()), extension, {}, to_lower_case);
 }
 
-Subcommand& Subcommand::add_subcommand(const std::string& name, const std::string& description) {
-    return subcommands_.emplace_back(*parser_.add_subcommand(name, description));
+std::string exit_codes_help(std::vector<ExitCode> codes) {
+    codes.push_back({kExitBadInput, "bad usage, bad input, or a failed output; one line says which"});
+    std::ranges::sort(codes, {}, &ExitCode::code);
+    return raft::join(codes, "\n", [](const ExitCode& exit_code) {
+        return "Exit code " + std::to_string(exit_code.code) + ": " + std::string(exit_code.meaning) + '.';
+    });
+}
+
+Subcommand& Subcommand::add_subcommand(const std::string& name, const std::string& description,
+                                       std::vector<ExitCode> exit_codes) {
+    CLI::App* parser = parser_.add_subcommand(name, description);
+    parser->footer(exit_codes_help(std::move(exit_codes)));
+    return subcommands_.emplace_back(*parser);
 }
 
 CLI::Option* Subcommand::add_option(const std::string& name, const std::string& help,

@@ -12,8 +12,10 @@
 #include <string_view>
 #include <system_error>
 #include <utility>
+#include <vector>
 
 #include "app/cli/command_line.h"
+#include "app/system/exit_code.h"
 #include "app/system/media_writer.h"
 #include "raft/sim/time.h"
 
@@ -65,6 +67,15 @@ struct MediaBackend {
     FindEntryLister list_find_entries;
 };
 
+// What an exit code means for one command. The meaning is a clause that fits into one line of the help.
+struct ExitCode {
+    int code = kExitSuccess;
+    std::string_view meaning;
+};
+
+// Returns a line for each of the codes and for kExitBadInput, which every command has.
+std::string exit_codes_help(std::vector<ExitCode> codes);
+
 // The program's command line, or one of its subcommands.
 class Subcommand {
   public:
@@ -74,7 +85,8 @@ class Subcommand {
     explicit Subcommand(CLI::App& parser) : parser_(parser) {}
 
     CLI::App& parser() { return parser_; }
-    Subcommand& add_subcommand(const std::string& name, const std::string& description);
+    Subcommand& add_subcommand(const std::string& name, const std::string& description,
+                               std::vector<ExitCode> exit_codes);
 
     // Creates the struct that receives the values of the options. It lives as long as the subcommand.
     template <class Options>

@@ -27,11 +27,17 @@ expect 0 check goal.json
 expect 1 explore --terms 1 --log 0 --nodes 3 --goal '{"leaders": 2}'
 has .out "Proved within these bounds: none of"
 
-expect 0 explore --nodes 3 --terms 6 --log 4 --memory 10
+expect 3 explore --nodes 3 --terms 6 --log 4 --memory 10
 has .out "memory limit"
 has .out "Nothing breaks in any run of up to"
-expect 0 explore --seconds 1
+expect 3 explore --seconds 1
 has .out "Not found within the time limit"
+
+# The search cannot reach the counterexample of this flaw. A harmless flaw has none.
+expect 3 explore --off count_only_current_replies --off vote_only_in_current_term --memory 10
+has .out "Not found"
+has .err "/counterexamples/count_only_current_replies.json"
+[ "$(wc -l <.err)" = 1 ] || fail "not one counterexample is named: $(cat .err)"
 
 for bad in "--off gravity" "--off empty_disk" "--mistake vote_once_per_term" "--nodes 10" "--terms 0" "--at 5" "--goal {"; do
     read -ra words <<<"$bad"

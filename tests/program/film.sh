@@ -17,6 +17,9 @@ expect 0 film "$file" --to 50 --speed 0.1 --size 640x360 --theme dark --lang zh 
 expect 0 film walkthrough --beats 1-2 --size 640x360 --out a.webm
 [[ $(head -c 4 a.webm | od -An -tx1) == " 1a 45 df a3" ]] || fail "a.webm is no WebM"
 [[ -z $(ls -A | grep "^\.raftarium-") ]] || fail "an unfinished film is left"
+expect 1 film "$source/tests/compatibility/1/lesson-unsound.json" --beats 1 --size 320x240 --speed 4 --out unsound.gif
+has .err "lesson-unsound.json: "
+has unsound.gif GIF8
 
 refused "command line: film needs --to or --beats" film "$file" --out a.mp4
 refused "--to: is not after --from" film "$file" --from 50 --to 50 --out a.mp4

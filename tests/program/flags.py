@@ -1,5 +1,6 @@
 """Every flag of the command line does something: FLAGS has for each of them two command lines of which the first uses it, and
-which answer differently. A flag that --help knows and FLAGS lacks is a failure, too."""
+which answer differently. A flag that --help knows and FLAGS lacks is a failure, too. Only --force is left to subcommands.py,
+which tries it on every output."""
 
 import concurrent.futures
 import os
@@ -178,6 +179,7 @@ for base, options in {
     FLAGS |= {f"lab {option.split()[0]}": (f"lab {base} {option}", f"lab {base}") for option in options}
 BREAKS = "--off vote_once_per_term" # ends with 1, for a property of Raft was broken
 UNJUDGED = "--require stored_before_sent" # ends with 1, because no trace reports disks
+GIVES_UP = "explore --log 9 --terms 9" # ends with 3, because the search reaches a limit
 TOO_FEW = "--max-events 10" # ends with 2, for the run has more
 
 
@@ -191,7 +193,8 @@ def answer(line, display, cache):
                   "MOODLE": MOODLE, "HAND_INS": HAND_INS, "EXPERIMENT": EXPERIMENT, "TRACE": TRACE}.get(word, word)
                  for word in line.split(" ")]
         done = subprocess.run([PROGRAM, *words], cwd=folder, env=here, capture_output=True, check=False)
-        if done.returncode != (1 if BREAKS in line or UNJUDGED in line else 2 if TOO_FEW in line or NO_THREADS in line else 0):
+        if done.returncode != (1 if BREAKS in line or UNJUDGED in line else 2 if TOO_FEW in line or NO_THREADS in line
+                               else 3 if GIVES_UP in line else 0):
             return f"ended with {done.returncode}: {done.stderr.decode()}"
         return done.stdout, [path.read_bytes() for path in sorted(pathlib.Path(folder).glob("*.*")) if path.is_file()]
 
@@ -207,7 +210,7 @@ def flags_of(command):
 
 
 def main():
-    listed = flags_of([])
+    listed = {flag for flag in flags_of([]) if not flag.endswith(" --force")}
     problems = [f"FLAGS lacks {flag}, which --help lists" for flag in sorted(listed - FLAGS.keys())]
     hidden = {"--man", "--icon", "--picture"}
     problems += [f"--help does not list {flag}" for flag in sorted(FLAGS.keys() - listed - hidden)]

@@ -41,6 +41,12 @@ expect 0 run "$scenarios/first-election.json" --seed 18446744073709551615 --even
 expect 0 run "$scenarios/first-election.json" --events events.jsonl
 cmp -s events.jsonl other.jsonl && fail "the seed changes nothing"
 
+# A wrong answer is a violation, which is also named if an output takes the place of the summary.
+expect 1 run "$source/assets/counterexamples/leader_reads_locally.json"
+has .out "violated: not_linearizable"
+expect 1 run "$source/assets/counterexamples/leader_reads_locally.json" --state -
+has .err "note: violated: not_linearizable"
+
 # A file without an end needs --until.
 echo '{"raftarium": 1}' >endless.json
 refused "endless.json: until: is missing, expected" run endless.json

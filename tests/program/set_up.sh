@@ -45,7 +45,9 @@ answers() {
 answers "old: 2 2 5" "(a) 2 2" "(b) 2 2 5" "(c) 2" "(d) 2 3"
 expect 0 logs logs.txt --out origin.json
 has origin.json '"nodes": ["old", "(a)", "(b)", "(c)", "(d)"]'
-refused "--out: is the input file" logs logs.txt --out logs.txt
+refused "logs.txt: writing: would replace an input" logs logs.txt --out logs.txt
+expect 0 logs "2 1" "1" "1" --out none.json
+has .err "none.json: note: is not written"
 
 answers "S1: 2 2 4" "S2: 2 2" "S3: 2 2 4" "S4: 2 (crashed)" "S5: 2"
 has .out "S4 is down"

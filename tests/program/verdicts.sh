@@ -35,7 +35,7 @@ has .out '"possible": false'
 expect 1 check run-stale-read-deposed.json
 verdict=$(sed 's/^[^ ]* //' .out)
 has .out "violated: not_linearizable"
-expect 0 run run-stale-read-deposed.json
+expect 1 run run-stale-read-deposed.json
 has .out "$verdict"
 lacks .out "held"
 expect 0 explain run-stale-read-deposed.json --at 1400
@@ -55,10 +55,10 @@ has .err "a disk that has lost data"
 
 expect 0 explore --terms 1 --log 1 --goal '{"not":{"nodes":"A","value":0}}'
 has .out "Moves: 6."
-expect 1 explore --terms 1 --log 1 --goal '{"nodes":"A","paused":true}'
+expect 3 explore --terms 1 --log 1 --goal '{"nodes":"A","paused":true}'
 has .out "does not cover every run for this goal"
 lacks .out "Proved"
-expect 1 explore disregard.json --at 480 --goal '{"leaders":2}' --terms 2 --log 0
+expect 3 explore disregard.json --at 480 --goal '{"leaders":2}' --terms 2 --log 0
 has .out "depend on elapsed time"
 lacks .out "Proved"
 expect 1 explore candidate-wins-too-before.json --changes --crashes --terms 1 --log 3
