@@ -112,16 +112,18 @@ std::string listing_of(Slides& slides, const StepsOptions& options, const render
     std::string lines;
     file::Json list = file::Json::array();
     for (std::size_t index = 0; index < slides.size(); ++index) {
-        const auto [position, caption] = slides.slide(index, catalog, options.style.language);
+        const auto [position, caption, violation] = slides.slide(index, catalog, options.style.language);
         const std::string text = without_markup(caption.text);
         const std::string note = without_markup(caption.note);
         lines += fmt::format("{:3}  {:>9}  {}\n", index + 1, seconds_text(position.at), text);
         if (!note.empty()) lines += fmt::format("{:16}{}\n", "", note);
+        if (!violation.empty()) lines += fmt::format("{:16}{}\n", "", violation);
         file::Json& step = list.emplace_back(file::Json{{"step", index + 1}, {"at", file::time_json(position.at)}});
         if (position.actions != sim::kAllActions) step["actions"] = position.actions;
         if (const auto number = slides.step_number(index)) step["beat"] = *number;
         step["caption"] = text;
         step["note"] = note;
+        if (!violation.empty()) step["violation"] = violation;
     }
     return options.is_json ? list.dump(2, ' ', false, file::Json::error_handler_t::replace) + '\n' : lines;
 }

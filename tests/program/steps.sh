@@ -33,6 +33,25 @@ expect 0 steps run.json --from 2 --to 3 --out empty.zip --format svg
 has .err "there is no step between --from and --to"
 [ ! -e empty.zip ] || fail "an archive without pictures was written"
 
+# A violation is named once, at its step.
+cat >two-leaders.jsonl <<END
+{"event": "cluster", "nodes": ["A", "B", "C"]}
+{"at": 60, "node": "A", "role": "leader", "term": 1}
+{"at": 80, "node": "C", "role": "leader", "term": 1}
+END
+expect 0 steps two-leaders.jsonl
+has .out 'Violation at 0.080 s: “Election Safety”.'
+named_steps() { python3 -c 'import json; print(*(step["at"] for step in json.load(open(".out")) if "violation" in step))'; }
+expect 0 steps two-leaders.jsonl --json
+[ "$(named_steps)" = 80 ] || fail "the violation is named at $(named_steps)"
+expect 0 steps "$source/assets/counterexamples/leader_reads_locally.json"
+[ "$(grep -c "Violation.*Stale read" .out)" = 1 ] || fail "the stale read is not named once: $(cat .out)"
+# Here an action gives the time of the violation a second step.
+echo '{"raftarium": 9, "nodes": 3, "rules_off": ["vote_once_per_term"], "timing": {"latency_ms": [10, 10]}, "until": 40, "inputs": [
+    {"at": 1, "do": "timeout", "node": "A"}, {"at": 1, "do": "timeout", "node": "B"}, {"at": 21, "do": "kill", "node": "C"}]}' >twice.json
+expect 0 steps twice.json --from 21 --to 21
+[ "$(grep -c "Violation.*Election Safety" .out)" = 1 ] || fail "the violation is not named once: $(cat .out)"
+
 lesson=$source/assets/lessons/vote-refused.json
 expect 0 steps "$lesson" --beats 2-3 --out lesson --format svg
 [ "$(wc -l <.out)" = 2 ] || fail "not two steps: $(cat .out)"

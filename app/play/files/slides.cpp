@@ -6,7 +6,10 @@
 #include <filesystem>
 #include <utility>
 
+#include "app/framework/text/languages.h"
+#include "app/framework/text/short_text.h"
 #include "app/play/panel_data/caption_track.h"
+#include "app/play/text/safety_text.h"
 #include "app/system/file_system.h"
 
 namespace app {
@@ -69,9 +72,37 @@ Caption Slides::caption_of(PictureSubject& subject, const render::Catalog& named
                                  named_catalog);
 }
 
+// A violation and a wrong answer are stops, so each has a slide at its time. If actions give that time several slides,
+// it belongs to the first one that shows its event.
+std::string Slides::violation_of(std::size_t index, const render::Catalog& catalog) {
+    const sim::Time at = positions_[index].at;
+    const auto names_until = [&](std::size_t slide) {
+        const history::History& history = subject_of(slide, {}).run.history(0);
+        std::vector<std::string> names;
+        for (std::size_t property = 0; property < check::kPropertyIds.size(); ++property) {
+            const check::Violation* first = history.first_violation(static_cast<check::Property>(property), at);
+            if (first != nullptr && first->at == at)
+                names.emplace_back(catalog.get("safety." + std::string(check::id_of(*first))));
+        }
+        const std::optional<why::WrongAnswer> wrong = why::first_wrong_answer(history, at);
+        if (wrong && wrong->answer.at == at) names.push_back(name_of(*wrong, catalog));
+        return names;
+    };
+    const bool has_same_time = index > 0 && positions_[index - 1].at == at;
+    const std::vector<std::string> named_before = has_same_time ? names_until(index - 1) : std::vector<std::string>();
+    std::string text;
+    for (const std::string& name : names_until(index)) {
+        if (std::ranges::count(named_before, name) > 0) continue;
+        append_sentence(text, catalog.fill("trace.violated", {{"name", name}, {"time", seconds_text(at)}}), catalog);
+    }
+    return text;
+}
+
 Slide Slides::slide(std::size_t index, const render::Catalog& catalog, const std::string& language) {
+    std::string violation = lesson_ ? "" : violation_of(index, catalog);
     PictureSubject& subject = subject_of(index, language);
-    return {positions_[index], caption_of(subject, catalog.with_names(subject.run.config().names))};
+    return {positions_[index], caption_of(subject, catalog.with_names(subject.run.config().names)),
+            std::move(violation)};
 }
 
 std::vector<render::Scene> Slides::picture(std::size_t index, const render::Catalog& catalog,

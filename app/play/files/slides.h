@@ -20,6 +20,7 @@ inline constexpr std::size_t kMaxSlides = 500;
 struct Slide {
     sim::Position position; // its actions are sim::kAllActions unless some of that time are still to come
     Caption caption;
+    std::string violation; // names what is first violated at this slide of a run; mostly empty
 };
 
 class Slides {
@@ -52,6 +53,7 @@ class Slides {
   private:
     PictureSubject& subject_of(std::size_t index, const std::string& language);
     Caption caption_of(PictureSubject& subject, const render::Catalog& named_catalog) const;
+    std::string violation_of(std::size_t index, const render::Catalog& catalog);
 
     std::optional<PictureSubject> subject_; // the whole run
     sim::Range range_;
