@@ -116,7 +116,7 @@ const std::string& HandInRow::student() const {
 }
 
 std::string HandInRow::identity() const {
-    return account.id.empty() ? folded_name(student()) : account.key();
+    return account.id.empty() ? name_key(student()) : account.key();
 }
 
 const Answer& HandInRow::answer_to(const Exercise& exercise) const {

@@ -37,11 +37,28 @@ char32_t folded(char32_t code) {
     return code;
 }
 
+// Phones replace a typed apostrophe with a typographic one, and input methods differ in the dot between the parts of a
+// name.
+std::string with_plain_punctuation(std::string_view name) {
+    constexpr std::array<std::u32string_view, 3> kLookalikes{U"'’‘ʼʻ`´′", U"-‐‑‒–—", U"·•‧・･∙"};
+    std::string result;
+    while (!name.empty()) {
+        const raft::Character next = raft::first_character(name);
+        char32_t code = next.code;
+        for (const std::u32string_view signs : kLookalikes) {
+            if (signs.find(code) != std::u32string_view::npos) code = signs.front();
+        }
+        raft::append_character(result, code);
+        name.remove_prefix(next.bytes);
+    }
+    return result;
+}
+
 // A number is a word of its own, without leading zeros, which spreadsheets drop.
 std::vector<std::string> words_of(std::string_view name) {
     const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
     std::vector<std::string> words(1);
-    for (const char c : file::normalize_text(name)) {
+    for (const char c : with_plain_punctuation(file::normalize_text(name))) {
         const bool separates = std::string_view(" ,.-_'()").find(c) != std::string_view::npos;
         if (!words.back().empty()) {
             const char previous = words.back().back();
@@ -82,10 +99,14 @@ std::string folded_name(std::string_view name) {
     return result;
 }
 
+std::string name_key(std::string_view name) {
+    return with_plain_punctuation(folded_name(name));
+}
+
 bool names_agree(std::string_view a, std::string_view b) {
     const std::vector<std::string> first = words_of(a);
     const std::vector<std::string> second = words_of(b);
-    return folded_name(a) == folded_name(b) || has_words_of(first, second) || has_words_of(second, first);
+    return name_key(a) == name_key(b) || has_words_of(first, second) || has_words_of(second, first);
 }
 
 RAFTARIUM_ABI_END
