@@ -91,10 +91,30 @@ std::string feedback_file_name(const MarkRow& row) {
     if (account.platform == "moodle")
         return fmt::format("{}_{}_assignsubmission_file_feedback.html", file_stem(account.name), account.id);
     std::string name = row.student();
-    if (account.id != name) name += ' ' + account.id;
-    // The hash tells apart students whose file names would be equal, and does not change when more hand-ins arrive.
-    const auto hash = static_cast<std::uint32_t>(practice::hash_of_text(0, row.identity()));
+    if (account.id.empty()) {
+        // The teacher needs to know who has sent it, and the name may not tell.
+        const std::string file = row.file.substr(row.file.rfind('/') + 1);
+        name = file_stem(name) + ' ' + file.substr(0, file.rfind('.'));
+        if (row.line != 0) name += ' ' + std::to_string(row.line);
+    } else if (account.id != name) {
+        name += ' ' + account.id;
+    }
+    // The hash tells apart students whose file names would be equal.
+    const auto hash = static_cast<std::uint32_t>(practice::hash_of_text(0, recipient_key(row)));
     return fmt::format("{}-{:08x}.html", file_stem(name), hash);
+}
+
+std::string hand_in_html(const practice::Assignment& assignment, const MarkRow& row, const std::string& title,
+                         const Language& language) {
+    std::string html = "<h1>" + escape_xml(title) + "</h1>\n";
+    if (row.status != MarkStatus::Marked) html += hand_in_status_html(row, language.catalog);
+    if (const std::optional<int> total = total_points(assignment, row))
+        html += paragraph_html("**" + score_text(*total, practice::max_points(assignment), language.catalog) + "**");
+    if (row.flags.contains(MarkFlag::GradeKept))
+        html += paragraph_html(std::string(language.catalog.get("review.other_grade")));
+    for (std::size_t task = 0; task < row.tasks.size(); ++task)
+        html += reviewed_task_html(assignment, row, task, language);
+    return html;
 }
 
 } // namespace
@@ -106,17 +126,13 @@ ExportedText feedback_page(const Marking& marking, std::size_t student, const La
         lesson::strip_markup(localized_text(assignment.title, language.code)) + " · " + row_title(*rows.front());
     std::string body;
     for (const MarkRow* row : rows) {
-        if (row->status == MarkStatus::Duplicate) continue;
-        body += "<h1>" + escape_xml(title) + "</h1>\n";
-        if (row->status != MarkStatus::Marked) body += hand_in_status_html(*row, language.catalog);
-        if (const std::optional<int> total = total_points(assignment, *row)) {
-            body +=
-                paragraph_html("**" + score_text(*total, practice::max_points(assignment), language.catalog) + "**");
-        }
-        if (row->flags.contains(MarkFlag::GradeKept))
-            body += paragraph_html(std::string(language.catalog.get("review.other_grade")));
-        for (std::size_t task = 0; task < row->tasks.size(); ++task)
-            body += reviewed_task_html(assignment, *row, task, language);
+        if (row->status != MarkStatus::Duplicate) body += hand_in_html(assignment, *row, title, language);
+    }
+    // A duplicate has no marks of its own, but may come from a namesake who has given the same answers.
+    if (body.empty()) {
+        MarkRow marked = *rows.front();
+        mark_row(assignment, marked);
+        body = hand_in_html(assignment, marked, title, language);
     }
     return {feedback_file_name(*rows.front()), html_document(language.code, title, kFeedbackCss, body)};
 }

@@ -30,17 +30,21 @@ std::vector<std::size_t> by_urgency(std::span<const MarkRow> rows) {
     return order;
 }
 
-// Returns the indexes of each student's rows. Rows without a known student are left out.
-std::vector<std::vector<std::size_t>> rows_by_student(std::span<const MarkRow> rows) {
-    std::vector<std::vector<std::size_t>> students;
-    std::map<std::string, std::size_t> index_by_identity;
+std::string identity_of(const MarkRow& row) {
+    return row.identity();
+}
+
+// Returns the indexes of the rows, grouped by their keys. Rows without a known student are left out.
+std::vector<std::vector<std::size_t>> rows_by(std::string (*key_of)(const MarkRow&), std::span<const MarkRow> rows) {
+    std::vector<std::vector<std::size_t>> groups;
+    std::map<std::string, std::size_t> index_by_key;
     for (std::size_t row = 0; row < rows.size(); ++row) {
         if (rows[row].student().empty()) continue;
-        const auto [entry, is_new] = index_by_identity.emplace(rows[row].identity(), students.size());
-        if (is_new) students.emplace_back();
-        students[entry->second].push_back(row);
+        const auto [entry, is_new] = index_by_key.emplace(key_of(rows[row]), groups.size());
+        if (is_new) groups.emplace_back();
+        groups[entry->second].push_back(row);
     }
-    return students;
+    return groups;
 }
 
 void supersede_row(MarkRow& row) {
@@ -81,7 +85,7 @@ void apply_teacher_choices(const HandInChoices& choices, std::span<const std::si
 
 void choose_among_resubmissions(const practice::Assignment& assignment, const HandInChoices& choices,
                                 std::vector<MarkRow>& rows) {
-    for (const std::vector<std::size_t>& student : rows_by_student(rows)) {
+    for (const std::vector<std::size_t>& student : rows_by(identity_of, rows)) {
         if (student.size() == 1) continue;
         apply_teacher_choices(choices, student, rows);
         std::vector<MarkRow*> with_total;
@@ -93,6 +97,11 @@ void choose_among_resubmissions(const practice::Assignment& assignment, const Ha
 }
 
 } // namespace
+
+std::string recipient_key(const MarkRow& row) {
+    if (!row.account.id.empty()) return row.identity();
+    return row.identity() + ' ' + row.place() + ' ' + hand_in_hash(row);
+}
 
 void Marking::invalidate() {
     is_compared_ = false;
@@ -202,7 +211,7 @@ void Marking::compare() {
     choose_among_resubmissions(*assignment_, choices_, rows);
     compare_rows(rows);
 
-    results_.students = rows_by_student(rows);
+    results_.students = rows_by(recipient_key, rows);
     if (can_fill_gradebook()) {
         compute_grades();
         flag_differing_grades();

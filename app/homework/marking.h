@@ -11,6 +11,10 @@ namespace app {
 // applies only while the chosen hand-in is there too.
 using HandInChoices = std::map<std::string, std::string>;
 
+// Returns a key that is equal for the rows that one student may be shown together. Only an account links hand-ins,
+// because two students can have the same name. The key does not change when more hand-ins arrive.
+std::string recipient_key(const MarkRow& row);
+
 class Marking {
   public:
     // Marks all hand-ins again.
@@ -44,7 +48,7 @@ class Marking {
     // The results are empty while is_busy() is true, and if there is no assignment.
     struct Results {
         std::vector<MarkRow> rows;                           // sorted by student
-        std::vector<std::vector<std::size_t>> students;      // the rows of each known student
+        std::vector<std::vector<std::size_t>> students;      // the rows with each recipient_key()
         std::vector<practice::TaskSummary> tasks;            // by exercise
         std::map<std::string, double> grades;                // for Gradebook::filled
         std::vector<std::size_t> attention_first;            // all rows: problems, then missing students, then the rest

@@ -166,6 +166,8 @@ std::string row_title(const MarkRow& row) {
 
 std::string status_text(const MarkRow& row, const Catalog& catalog) {
     if (row.status == MarkStatus::Marked) return {};
+    if (row.status == MarkStatus::Resubmitted && row.account.id.empty())
+        return std::string(catalog.get("marks.resubmitted_or_namesake"));
     std::vector<std::string> changed;
     for (std::size_t i = 0; i < row.tasks.size(); ++i) {
         if (row.tasks[i].outcome == TaskOutcome::Changed) changed.push_back(std::to_string(i + 1));

@@ -69,8 +69,9 @@ std::size_t ReviewScreen::student_index() const {
 // Returns whether this hand-in could count, and another one of the same student has points.
 bool ReviewScreen::has_rival_hand_in() const {
     if (row().tasks.empty() && row().status != MarkStatus::Superseded) return false;
-    const auto is_rival = [&](const MarkRow* other) { return other != &row() && !other->tasks.empty(); };
-    return std::ranges::any_of(job_.marking().rows_of(student_index()), is_rival);
+    return std::ranges::any_of(job_.marking().rows(), [&](const MarkRow& other) {
+        return &other != &row() && !other.tasks.empty() && other.identity() == student_;
+    });
 }
 
 void ReviewScreen::review_current_task() {

@@ -8,8 +8,13 @@
 namespace app_tests::practice_helpers {
 namespace {
 
+using testing::AllOf;
 using testing::ElementsAre;
+using testing::HasSubstr;
 using testing::IsEmpty;
+using testing::Not;
+using testing::Pair;
+using testing::StartsWith;
 
 // `files` maps the path of each file to its hand-in.
 app::Marking marks_of(const std::map<std::string, practice::HandIn>& files) {
@@ -31,6 +36,30 @@ TEST(Marking, another_apostrophe_is_not_another_name_but_keeps_its_variant) {
     const app::Marking marking = marks_of({{"Bob O'Neil_101_assignsubmission_file/a.txt", hand_in}});
     EXPECT_THAT(marking.rows().at(0).flags, IsEmpty());
     EXPECT_EQ(total_points(assignment, marking.rows().at(0)), practice::max_points(assignment));
+}
+
+std::map<std::string, std::string> feedback_of(const app::Marking& marking) {
+    std::map<std::string, std::string> pages;
+    for (std::size_t student = 0; student < marking.results().students.size(); ++student) {
+        app::ExportedText page = app::feedback_page(marking, student, languages().get("en"));
+        pages[page.file_name] = std::move(page.text);
+    }
+    return pages;
+}
+
+TEST(Marking, namesakes_get_a_feedback_page_each_unless_an_account_links_their_hand_ins) {
+    const practice::Assignment assignment = assignment_in(teacher_copy());
+    const practice::HandIn perfect = perfect_hand_in(assignment, "Li Wei");
+    const practice::HandIn empty{"Li Wei", assignment.fingerprint, {}};
+    const auto has_all_points = HasSubstr("Points: 13 of 13");
+    const auto has_no_points = HasSubstr("Points: 0 of 13");
+    EXPECT_THAT(feedback_of(marks_of({{"101.txt", perfect}, {"202.txt", empty}, {"303.txt", perfect}})),
+                ElementsAre(Pair(StartsWith("Li-Wei-101-"), AllOf(has_all_points, Not(has_no_points))),
+                            Pair(StartsWith("Li-Wei-202-"), AllOf(has_no_points, Not(has_all_points))),
+                            Pair(StartsWith("Li-Wei-303-"), AllOf(has_all_points, Not(has_no_points)))));
+    EXPECT_THAT(feedback_of(marks_of({{"Li Wei_101_assignsubmission_file/a.txt", perfect},
+                                      {"Li Wei_101_assignsubmission_file/b.txt", empty}})),
+                ElementsAre(Pair(StartsWith("Li-Wei_101_"), AllOf(has_all_points, has_no_points))));
 }
 
 } // namespace
