@@ -47,6 +47,15 @@ std::vector<std::vector<std::size_t>> rows_by(std::string (*key_of)(const MarkRo
     return groups;
 }
 
+// The program names a hand-in's file after its student, so anonymous files are numbered instead.
+void number_anonymous_files(std::vector<MarkRow>& rows) {
+    std::map<std::string, int> counts; // by account
+    for (MarkRow& row : rows) {
+        if (row.is_anonymous && !row.file.empty())
+            row.file = row.account.id + '-' + std::to_string(++counts[row.account.id]);
+    }
+}
+
 void supersede_row(MarkRow& row) {
     row.status = MarkStatus::Superseded;
     row.tasks.clear();
@@ -196,6 +205,7 @@ void Marking::identify_students(std::vector<MarkRow>& rows) {
     assign_accounts(rows, received_.submitters, listed);
     if (received_.gradebook) received_.gradebook->check_for_groups(rows);
     if (can_fill_gradebook()) gradebook()->match(rows);
+    number_anonymous_files(rows);
     for (MarkRow& row : rows) {
         if (has_other_name(row)) row.flags.insert(MarkFlag::OtherName);
         if (!row.platform_status.empty()) row.flags.insert(MarkFlag::PlatformStatus);

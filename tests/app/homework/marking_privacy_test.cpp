@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "app/homework/feedback.h"
+#include "app/homework/marks_files.h"
 #include "tests/app/homework/homework_helpers.h"
 #include "tests/app/homework/sample_class.h"
 
@@ -60,6 +61,14 @@ TEST(Marking, namesakes_get_a_feedback_page_each_unless_an_account_links_their_h
     EXPECT_THAT(feedback_of(marks_of({{"Li Wei_101_assignsubmission_file/a.txt", perfect},
                                       {"Li Wei_101_assignsubmission_file/b.txt", empty}})),
                 ElementsAre(Pair(StartsWith("Li-Wei_101_"), AllOf(has_all_points, has_no_points))));
+}
+
+TEST(Marking, the_name_of_a_file_does_not_reveal_an_anonymous_student) {
+    const practice::HandIn hand_in = perfect_hand_in(assignment_in(teacher_copy()), "Li Wei");
+    const app::Marking marking = marks_of({{"Participant_101_assignsubmission_file/Week-1-Li-Wei.txt", hand_in},
+                                           {"Participant_102_assignsubmission_file/Week-1-Li-Wei.txt", hand_in}});
+    EXPECT_THAT(app::marks_csv(marking, languages().get("en").catalog, /*has_decimal_comma=*/false),
+                AllOf(HasSubstr("the same name and answers: 102-1"), Not(HasSubstr("Wei"))));
 }
 
 } // namespace
