@@ -1,6 +1,8 @@
 #include "app/homework/marking.h"
 
 #include <algorithm>
+#include <iterator>
+#include <utility>
 
 namespace app {
 namespace {
@@ -149,10 +151,18 @@ void Marking::add(Download download) {
 }
 
 void Marking::clear() {
-    readers_.clear();
-    received_ = {};
+    cleared_ = Cleared{std::exchange(readers_, {}), std::exchange(received_, {}), column_};
     marked_count_ = 0;
     invalidate();
+}
+
+void Marking::undo_clear() {
+    Cleared cleared = std::move(*cleared_);
+    cleared_.reset();
+    std::ranges::move(cleared.readers, std::back_inserter(readers_));
+    if (!received_.gradebook) column_ = std::move(cleared.column);
+    marked_count_ = 0;
+    add(std::exchange(received_, std::move(cleared.received)));
 }
 
 void Marking::step() {

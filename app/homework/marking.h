@@ -24,6 +24,9 @@ class Marking {
     void add(Download download);
     // Keeps only the assignment and the choices.
     void clear();
+    // Brings back what the last clear() has removed. What has been added since then stays.
+    void undo_clear();
+    bool can_undo_clear() const { return cleared_.has_value(); }
     // Chooses the column for the grades: one of Gradebook::assignments(), or an empty string for a new column.
     void choose_column(std::string header);
     // A grade in the gradebook that differs from the mark may be the teacher's correction, so it stays unless this asks
@@ -69,6 +72,12 @@ class Marking {
     std::string filled_gradebook(std::string_view language) const;
 
   private:
+    struct Cleared {
+        std::deque<DownloadReader> readers;
+        Download received;
+        std::optional<std::string> column;
+    };
+
     void invalidate();
     void identify_students(std::vector<MarkRow>& rows);
     void compare();
@@ -79,6 +88,7 @@ class Marking {
     std::optional<practice::Assignment> assignment_;
     std::deque<DownloadReader> readers_;
     Download received_;
+    std::optional<Cleared> cleared_;
     std::size_t marked_count_ = 0; // how many of the received rows are marked
     bool is_compared_ = false;
     std::optional<std::string> column_;

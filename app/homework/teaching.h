@@ -19,6 +19,8 @@ class Teaching {
         : shipped_(&shipped), file_(std::move(file)), jobs_(1) {}
 
     TeachingFile& file() { return file_; }
+    // The draft of a lesson that was discarded last in this window, which the teacher can still bring back.
+    std::optional<RunDraft>& discarded_lesson() { return discarded_lesson_; }
 
     // These two return nullptr if the assignment with this fingerprint has none.
     UndoableEditor* find_editor(const std::string& fingerprint);
@@ -61,6 +63,7 @@ class Teaching {
 
     const practice::Assignment* shipped_;
     TeachingFile file_;
+    std::optional<RunDraft> discarded_lesson_;
     // The current one is the first of each list.
     std::list<UndoableEditor> editors_;
     std::list<MarkingJob> jobs_; // never empty

@@ -79,7 +79,8 @@ void AssignmentWork::keep_for_undo(std::size_t task, EarlierTry earlier) {
     if (earlier.answer.empty()) return;
     std::vector<EarlierTry>& tries = edit().earlier_tries[assignment_.exercises[task].id];
     tries.push_back(std::move(earlier));
-    if (tries.size() > kMaxEarlierTries) tries.erase(tries.begin());
+    // In homework, any earlier try may be the solution that the student wants to hand in.
+    if (!assignment_.is_homework && tries.size() > kMaxEarlierTries) tries.erase(tries.begin());
 }
 
 bool AssignmentWork::can_undo_restart(std::size_t task) const {

@@ -67,9 +67,15 @@ std::vector<Reminder> unsaved_drafts(const Workspace& workspace) {
         add(draft.title, ContinueDraft{{}, draft.key});
     for (const auto& [key, draft] : teaching.file().challenges)
         add(draft.title, ContinueChallengeDraft{{}, key});
-    for (const auto& [key, draft] : teaching.file().lessons) {
-        const std::string_view untitled = workspace.language().catalog.get("save_lesson.untitled");
-        add(draft.title.empty() ? untitled : draft.title, ContinueLessonDraft{{}, key});
+    const auto lesson_title = [&](const RunDraft& draft) {
+        return draft.title.empty() ? workspace.language().catalog.get("save_lesson.untitled")
+                                   : std::string_view(draft.title);
+    };
+    for (const auto& [key, draft] : teaching.file().lessons)
+        add(lesson_title(draft), ContinueLessonDraft{{}, key});
+    if (const auto& discarded = teaching.discarded_lesson()) {
+        reminders.push_back(
+            {"discarded", reminder_text(workspace, "teacher.restore", lesson_title(*discarded)), RestoreLessonDraft{}});
     }
     return reminders;
 }

@@ -176,6 +176,8 @@ bool MarksScreen::handle(const Action& action, Actions& consequences) {
     } else if (action.is<ClearHandIns>()) {
         job_.change_marking().clear();
         shows_moodle_steps_ = false;
+    } else if (action.is<Undo>() && marking().can_undo_clear()) {
+        job_.change_marking().undo_clear();
     } else if (action.is<SaveGradebook>()) {
         consequences.emplace_back(
             offer("-grades.csv", marking().filled_gradebook(language.code), marking().gradebook()->is_moodle()));
@@ -292,6 +294,7 @@ void MarksScreen::draw_buttons(const PageContext& context) const {
     action_button(context, {.key = "marks.edit", .is_enabled = marking().assignment() != nullptr},
                   EditMarkedAssignment{});
     action_button(context, {.key = "marks.clear", .is_enabled = can_clear}, ClearHandIns{});
+    if (marking().can_undo_clear()) action_button(context, {"marks.undo_clear"}, Undo{});
     ImGui::Spacing();
 }
 

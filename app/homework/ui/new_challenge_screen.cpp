@@ -27,12 +27,16 @@ file::Scenario scenario_until_now(const Session& session) {
             .until = session.now()};
 }
 
-void draft_buttons(const PageContext& context, bool is_ready, bool has_changes) {
+void draft_buttons(const PageContext& context, bool is_ready, bool has_changes, bool can_undo) {
     action_button(context, {.key = "teacher.save", .is_enabled = is_ready, .is_primary = true, .begins_row = true},
                   Save{});
     if (context.window.can_share) action_button(context, {"teacher.share", is_ready}, ShareChallenge{});
     action_button(context, {"teacher.try", is_ready}, TryChallenge{});
-    action_button(context, {"teacher.discard", has_changes}, DiscardChallenge{});
+    if (can_undo) {
+        action_button(context, {"menu.undo"}, Undo{});
+    } else {
+        action_button(context, {"teacher.discard", has_changes}, DiscardChallenge{});
+    }
 }
 
 std::string_view maker_status_key(ChallengeMaker::Status status) {
@@ -130,10 +134,17 @@ practice::Assignment NewChallengeScreen::as_assignment() const {
 bool NewChallengeScreen::handle(const Action& action, Actions& consequences) {
     if (const auto* change = action.get_if<ChangeChallenge>()) {
         maker_.edit(change->draft);
+        discarded_.reset();
         store_draft();
     } else if (action.is<DiscardChallenge>()) {
+        discarded_ = Discarded{maker_.draft(), saved_draft_};
         maker_.edit(saved_draft_.value_or(ChallengeDraft{}));
         note_saved();
+    } else if (action.is<Undo>() && discarded_) {
+        maker_.edit(discarded_->draft);
+        saved_draft_ = discarded_->saved_draft;
+        discarded_.reset();
+        store_draft();
     } else if ((action.is<Save>() || action.is<SaveWebPage>()) && maker_.status() != ChallengeMaker::Status::Ready) {
         consequences.emplace_back(ShowNotice{{.key = std::string(maker_status_key(maker_.status()))}});
     } else if (action.is<SaveWebPage>()) {
@@ -144,7 +155,7 @@ bool NewChallengeScreen::handle(const Action& action, Actions& consequences) {
     } else if (action.is<TextFileSaved>()) {
         note_saved();
     } else if (action.is<ShareChallenge>()) {
-        note_saved();
+        // The draft stays, because the teacher may close the dialog without copying the link.
         consequences.emplace_back(ShareText{maker_.lesson_text()});
     } else if (action.is<TryChallenge>()) {
         // The progress file may have the moves of an earlier try.
@@ -169,13 +180,15 @@ void NewChallengeScreen::draw_page(const PageContext& context) {
         const ImVec2 space = ImGui::GetContentRegionAvail();
         scene_item(context.style, render::stage_scene(maker_.world(), view, {0, 0, space.x, space.y}, node_positions_));
     };
-    draw_panes(
-        context.style, "new_challenge",
-        {.picture = picture,
-         .panel = [&] { challenge_form(context, maker_); },
-         .buttons =
-             [&] { draft_buttons(context, maker_.status() == ChallengeMaker::Status::Ready, has_unsaved_changes()); },
-         .picture_height = ImGui::GetIO().DisplaySize.y * 0.35F});
+    const auto buttons = [&] {
+        draft_buttons(context, maker_.status() == ChallengeMaker::Status::Ready, has_unsaved_changes(),
+                      discarded_.has_value());
+    };
+    draw_panes(context.style, "new_challenge",
+               {.picture = picture,
+                .panel = [&] { challenge_form(context, maker_); },
+                .buttons = buttons,
+                .picture_height = ImGui::GetIO().DisplaySize.y * 0.35F});
 }
 
 } // namespace app

@@ -27,6 +27,11 @@ class NewChallengeScreen final : public PageScreen, public Animated, public HasO
     bool has_unsaved_changes() const { return maker_.draft() != saved_draft_; }
 
   private:
+    struct Discarded {
+        ChallengeDraft draft;
+        std::optional<ChallengeDraft> saved_draft;
+    };
+
     void draw_page(const PageContext& context) override;
     bool handle(const Action& action, Actions& consequences) override;
     bool is_searching() const { return maker_.status() == ChallengeMaker::Status::Searching; }
@@ -36,8 +41,9 @@ class NewChallengeScreen final : public PageScreen, public Animated, public HasO
 
     std::string key_ = random_id(); // in TeachingFile::challenges
     ChallengeMaker maker_;
-    // The draft as it was last saved, shared or added to an assignment. That is unknown for a continued draft.
+    // The draft as it was last saved or added to an assignment. That is unknown for a continued draft.
     std::optional<ChallengeDraft> saved_draft_ = ChallengeDraft{};
+    std::optional<Discarded> discarded_; // for Undo, until the next change
     render::LayoutCache node_positions_;
 };
 

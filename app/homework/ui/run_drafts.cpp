@@ -87,8 +87,15 @@ bool apply_run_draft_action(const Workspace& workspace, const Action& action, Ac
         consequences = continue_lesson_draft(workspace, lesson->key);
     } else if (const auto* store = action.get_if<StoreLessonDraft>()) {
         store_lesson_draft(teaching, document, store->title);
-    } else if (action.is<RemoveLessonDraft>()) {
-        teaching.lessons.erase(std::exchange(document.lesson_draft().key, {}));
+    } else if (const auto* removal = action.get_if<RemoveLessonDraft>()) {
+        const auto removed = teaching.lessons.extract(std::exchange(document.lesson_draft().key, {}));
+        teaching.sync_soon();
+        if (removed && !removal->is_saved) {
+            workspace.shared.get<Teaching>().discarded_lesson() = removed.mapped();
+            consequences = {ShowNotice{{.key = "teacher.lesson_discarded"}}};
+        }
+    } else if (action.is<RestoreLessonDraft>()) {
+        teaching.lessons[random_id()] = *std::exchange(workspace.shared.get<Teaching>().discarded_lesson(), {});
         teaching.sync_soon();
     } else {
         return false;

@@ -10,6 +10,7 @@ namespace app {
 struct ContinueChallengeDraft : ScreenAction {
     std::string key;
 };
+struct RestoreLessonDraft : ScreenAction {}; // Requires Teaching::discarded_lesson().
 struct ContinueLessonDraft : ScreenAction {
     std::string key;
 };

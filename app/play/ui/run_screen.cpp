@@ -58,7 +58,7 @@ bool outdates_notice(const Action& action) {
 }
 
 Actions play_saved_lesson(const std::string& path) {
-    return {RemoveLessonDraft{}, DismissNotice{}, OpenLesson{path, /*chapter=*/0},
+    return {RemoveLessonDraft{{}, /*is_saved=*/true}, DismissNotice{}, OpenLesson{path, /*chapter=*/0},
             ShowNotice{{.key = "save_lesson.saved"}, /*yields=*/true}};
 }
 

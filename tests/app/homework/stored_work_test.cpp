@@ -287,5 +287,53 @@ TEST(StoredWork, start_again_can_be_undone_in_a_series_of_questions) {
     EXPECT_TRUE(quiz_of(ui).is_finished()) << "the earlier question is back, with its answer";
 }
 
+TEST(StoredWork, a_solution_comes_back_however_often_homework_was_started_again) {
+    constexpr int kRestarts = 6;
+    Interface ui;
+    begin_sample_homework(ui);
+    ui.choose({"task_own", "node B", "timeout B", "deliver 0", "deliver 2"});
+    for (int i = 0; i < kRestarts; ++i) {
+        ui.apply(app::RestartTask{});
+        ui.apply(app::GiveAnswer{{}, "timeout B"});
+    }
+    for (int i = 0; i < 2 * kRestarts; ++i)
+        ui.apply(app::Undo{});
+    EXPECT_TRUE(challenge_of(ui).is_finished());
+}
+
+TEST(StoredWork, clearing_the_marks_can_be_undone_after_more_hand_ins_were_added) {
+    const practice::Assignment assignment = assignment_in(teacher_copy());
+    Interface ui;
+    ui.apply(app::OpenFile{teacher_copy()});
+    open_as_file(ui, "a.txt", practice::write_hand_in(perfect_hand_in(assignment, "Ann")));
+    ui.click("marks.clear");
+    open_as_file(ui, "b.txt", practice::write_hand_in({"Bob", assignment.fingerprint, {}}));
+    ASSERT_THAT(totals_of(ui), ElementsAre(0));
+    ui.click("marks.undo_clear");
+    EXPECT_THAT(totals_of(ui), ElementsAre(practice::max_points(assignment), 0));
+}
+
+TEST(StoredWork, discarding_a_challenge_can_be_undone) {
+    Interface ui;
+    ui.choose({"place_teach", "teacher.challenge"});
+    fill_field(ui, "title", "Mine");
+    ui.choose({"teacher.discard", "menu.undo"});
+    Interface later({.folder = ui.folder()});
+    later.choose({"place_teach", "continue_draft0"});
+    EXPECT_EQ(screen_as<app::NewChallengeScreen>(later).maker().draft().title, "Mine");
+}
+
+TEST(StoredWork, discarding_the_draft_of_a_lesson_can_be_undone) {
+    Interface ui;
+    ui.apply(app::ShowDialog{app::PlayDialog::SaveLesson});
+    fill_field(ui, "title", "Mine");
+    ui.choose({"discard_draft", "place_teach"});
+    ASSERT_FALSE(ui.exists("continue_draft0"));
+    ui.click("continue_discarded");
+    const app::TeachingFile stored(ui.folder() / "state" / "teaching.json");
+    ASSERT_EQ(stored.lessons.size(), 1U);
+    EXPECT_EQ(stored.lessons.begin()->second.title, "Mine");
+}
+
 } // namespace
 } // namespace app_tests::practice_helpers

@@ -14,7 +14,9 @@ struct SaveRunAsLesson : ScreenAction { // Handled by RunScreen.
 struct StoreLessonDraft : ScreenAction {
     std::string title;
 };
-struct RemoveLessonDraft : ScreenAction {};
+struct RemoveLessonDraft : ScreenAction {
+    bool is_saved = false; // otherwise the user discards it, and can bring it back
+};
 
 void save_lesson_dialog(const Style& style, const DialogContext& context, Actions& actions);
 
