@@ -2,8 +2,10 @@
 
 #include <algorithm>
 
+#include "app/homework/assignment_editor.h"
 #include "app/practice/assignment_files.h"
 #include "raft/practice/class_marks.h"
+#include "raft/practice/student_names.h"
 
 namespace app {
 namespace {
@@ -72,14 +74,17 @@ std::vector<std::shared_ptr<AssignmentWork>> StudentHomework::open_work() const 
     return all;
 }
 
-void StudentHomework::sign_in(AssignmentWork& work, const std::string& name) {
+void StudentHomework::sign_in(AssignmentWork& work, const std::string& name, const std::string& pin_hash,
+                              Spelling spelling) {
     constexpr std::size_t kMaxRemembered = 4;
     const practice::Assignment& assignment = work.assignment();
     sign_out_of(assignment.fingerprint);
     for (const auto& other : open_work()) {
-        if (other->student() != name) other->set_student("");
+        const bool is_same_student =
+            practice::name_key(other->student()) == practice::name_key(name) && other->stored().pin_hash == pin_hash;
+        if (!is_same_student) other->sign_out();
     }
-    work.set_student(name);
+    work.sign_in(claim_work(work.progress(), assignment, name, pin_hash, spelling));
     switch_answers_to_this_version(work);
 
     std::vector<std::string> files = begun_files_except(assignment.fingerprint);
@@ -88,15 +93,29 @@ void StudentHomework::sign_in(AssignmentWork& work, const std::string& name) {
     progress_.set_homework(std::move(files));
 }
 
-void StudentHomework::sign_out() {
-    for (const auto& work : open_work())
-        work->set_student("");
+void StudentHomework::sign_out(const AssignmentWork& work) {
+    work.progress().set_last_sign_out(random_id());
+    for (const auto& other : open_work())
+        other->sign_out();
+}
+
+void StudentHomework::sign_out_and_remove(const AssignmentWork& work) {
+    const std::string& fingerprint = work.assignment().fingerprint;
+    const bool was_handed_in = is_handed_in(fingerprint);
+    work.progress().remove(work.key());
+    // Without the answers, nothing else records that the homework needs no reminder.
+    if (was_handed_in && !is_handed_in(fingerprint)) progress_.set_homework(begun_files_except(fingerprint));
+    sign_out(work);
+}
+
+bool StudentHomework::is_handed_in(const std::string& fingerprint) const {
+    return progress_.is_handed_in(fingerprint + ' '); // the keys of all students' work begin so
 }
 
 // Two copies of an assignment share their answers but may differ in their tasks, so only one is in use at a time.
 void StudentHomework::sign_out_of(const std::string& fingerprint) {
     for (const auto& work : open_work()) {
-        if (work->assignment().fingerprint == fingerprint) work->set_student("");
+        if (work->assignment().fingerprint == fingerprint) work->sign_out();
     }
 }
 
@@ -111,8 +130,7 @@ const practice::Assignment* StudentHomework::find(const std::string& fingerprint
 std::vector<const practice::Assignment*> StudentHomework::unfinished() const {
     std::vector<const practice::Assignment*> result;
     for (const practice::Assignment& assignment : begun()) {
-        // The key of a student's work is the fingerprint, a space, and the name.
-        if (!progress_.is_handed_in(assignment.fingerprint + ' ')) result.push_back(&assignment);
+        if (!is_handed_in(assignment.fingerprint)) result.push_back(&assignment);
     }
     return result;
 }

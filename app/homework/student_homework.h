@@ -2,6 +2,7 @@
 // a function changes the progress, the caller saves it.
 #pragma once
 
+#include "app/homework/answer_guard.h"
 #include "app/practice/practice_state.h"
 #include "raft/practice/hand_in.h"
 
@@ -17,10 +18,12 @@ class StudentHomework {
     const std::shared_ptr<AssignmentWork>& last_shown() const { return last_shown_; }
     void note_shown(std::shared_ptr<AssignmentWork> work) { last_shown_ = std::move(work); }
 
-    // Signs out any other student.
-    void sign_in(AssignmentWork& work, const std::string& name);
-    // Signs out of every open assignment, because the student is leaving the computer.
-    void sign_out();
+    // Signs out any other student. The arguments are those of claim_work().
+    void sign_in(AssignmentWork& work, const std::string& name, const std::string& pin_hash, Spelling spelling);
+    // Signs out of every assignment in every window, because the student is leaving the computer.
+    void sign_out(const AssignmentWork& work);
+    // Also removes the student's answers to this assignment from the device.
+    void sign_out_and_remove(const AssignmentWork& work);
 
     // Looks among the homework that is open or was begun on this device. Returns nullptr if there is none.
     const practice::Assignment* find(const std::string& fingerprint) const;
@@ -32,6 +35,7 @@ class StudentHomework {
   private:
     std::vector<std::shared_ptr<AssignmentWork>> open_work() const;
     void sign_out_of(const std::string& fingerprint);
+    bool is_handed_in(const std::string& fingerprint) const;
     // Parses PracticeProgress::homework() again if it has changed.
     const std::vector<practice::Assignment>& begun() const;
     std::vector<std::string> begun_files_except(const std::string& fingerprint) const;

@@ -23,12 +23,22 @@ std::vector<std::string> unsolved_cases(const std::vector<std::string>& cases, c
 
 } // namespace
 
-// Returns the key of this work in the progress file. That of the shipped challenges is fixed, so that they keep their
-// progress when more are added. That of homework depends on the student, because students may share a computer.
+// The key of the shipped challenges is fixed, so that they keep their progress when more are added. That of homework
+// depends on the student, because students may share a computer.
 std::string AssignmentWork::key() const {
     if (is_shipped()) return source_ == Source::Challenges ? "challenges" : "questions";
     if (!assignment_.is_homework) return assignment_.fingerprint;
-    return assignment_.fingerprint + ' ' + practice::variant_name(assignment_, student_);
+    return is_signed_in() ? sign_in_.key : assignment_.fingerprint + ' ';
+}
+
+bool AssignmentWork::is_signed_in() const {
+    return !sign_in_.key.empty() && progress_->last_sign_out() == last_sign_out_ &&
+           progress_->find(sign_in_.key).pin_hash == sign_in_.pin_hash;
+}
+
+void AssignmentWork::sign_in(SignIn student) {
+    sign_in_ = std::move(student);
+    last_sign_out_ = progress_->last_sign_out();
 }
 
 std::size_t AssignmentWork::open_task_count() const {
@@ -43,15 +53,14 @@ bool AssignmentWork::needs_student() const {
     const auto has_other_version = [&](const practice::Exercise& exercise) {
         return digests.contains(exercise.id) && digests.at(exercise.id) != exercise.digest;
     };
-    return practice::normalized_student(student_).empty() ||
-           std::ranges::any_of(assignment_.exercises, has_other_version);
+    return !is_signed_in() || std::ranges::any_of(assignment_.exercises, has_other_version);
 }
 
 OfferTextFile AssignmentWork::hand_in_file(std::string_view language) const {
-    practice::HandIn hand_in{student_, assignment_.fingerprint, stored().answers};
+    practice::HandIn hand_in{student(), assignment_.fingerprint, stored().answers};
     for (const auto& [id, digest] : stored().digests)
         hand_in.digests.push_back(digest);
-    return {file_stem(assignment_.title.in(language)) + '-' + file_stem(student_) + ".txt",
+    return {file_stem(assignment_.title.in(language)) + '-' + file_stem(student()) + ".txt",
             practice::write_hand_in(hand_in) + '\n'};
 }
 
@@ -145,7 +154,7 @@ std::uint32_t AssignmentWork::try_number(std::size_t task) const {
 std::vector<practice::Quiz> AssignmentWork::quizzes_of_try(std::size_t task, std::uint32_t number) const {
     const practice::Exercise& exercise = assignment_.exercises[task];
     const std::vector<std::string>& cases = exercise.task.cases;
-    if (assignment_.is_homework) return practice::quizzes_of(assignment_, exercise, student_);
+    if (assignment_.is_homework) return practice::quizzes_of(assignment_, exercise, student());
     if (number < kFirstDrillTry || cases.empty()) return practice::quizzes_of(assignment_, exercise, "", number);
     return first_drill_round(number == kFirstDrillTry ? unsolved_cases(cases, stored()) : cases,
                              practice::hash_of_text(number, exercise.id));

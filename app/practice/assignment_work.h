@@ -9,6 +9,13 @@
 
 namespace app {
 
+// A student at their homework.
+struct SignIn {
+    std::string name;     // in the spelling that chooses the variant
+    std::string key;      // of the work in the progress file
+    std::string pin_hash; // see Work::pin_hash
+};
+
 class AssignmentWork {
   public:
     enum class Source : std::uint8_t {
@@ -25,16 +32,21 @@ class AssignmentWork {
     const practice::Assignment& assignment() const { return assignment_; }
     Source source() const { return source_; }
     bool is_shipped() const { return source_ != Source::File; }
+    PracticeProgress& progress() const { return *progress_; }
+    // Returns the key of this work in the progress file.
+    std::string key() const;
     const Work& stored() const { return progress_->find(key()); }
     // The caller saves the progress afterwards, as it does after all functions below that change it.
     Work& edit() { return progress_->edit(key()); }
     std::size_t open_task_count() const;
 
     // The name is empty until the student signs in. Homework needs it first, because it chooses the questions.
-    const std::string& student() const { return student_; }
+    std::string student() const { return is_signed_in() ? sign_in_.name : std::string(); }
     // This is also true after the student has signed in to another version of the homework in another window.
     bool needs_student() const;
-    void set_student(std::string name) { student_ = std::move(name); }
+    // A sign-in also ends when any window changes PracticeProgress::last_sign_out(), or the guard of the work.
+    void sign_in(SignIn student);
+    void sign_out() { sign_in_ = {}; }
     // Returns the student's hand-in. `language` chooses the title in the name of the file.
     OfferTextFile hand_in_file(std::string_view language) const;
 
@@ -62,7 +74,7 @@ class AssignmentWork {
     void add_missing_scores();
 
   private:
-    std::string key() const;
+    bool is_signed_in() const;
     std::uint32_t stored_try_number(std::size_t task) const;
     std::uint32_t try_number(std::size_t task) const;
     std::vector<practice::Quiz> quizzes_of_try(std::size_t task, std::uint32_t number) const;
@@ -74,7 +86,8 @@ class AssignmentWork {
     Source source_;
     PracticeProgress* progress_;
     const Languages* languages_;
-    std::string student_; // never stored, because the next user of the computer may be somebody else
+    SignIn sign_in_;            // never stored, because the next user of the computer may be somebody else
+    std::string last_sign_out_; // of the progress, when the student signed in
 };
 
 } // namespace app

@@ -76,6 +76,7 @@ Work read_work(const json& object) {
         if (digest.is_string()) work.digests[id] = digest.get<std::string>();
     }
     work.is_unfinished = member_of(object, "unfinished") == json(true);
+    if (const json& pin = member_of(object, "pin"); pin.is_string()) work.pin_hash = pin.get<std::string>();
     return work;
 }
 
@@ -85,6 +86,7 @@ json write_work(const Work& work) {
     write_questions(work, object);
     write_set_aside_answers(work, object);
     if (!work.digests.empty()) object.update({{"tasks", work.digests}, {"unfinished", work.is_unfinished}});
+    if (work.pin_hash) object["pin"] = *work.pin_hash;
     return object;
 }
 
@@ -102,6 +104,9 @@ json merge_work(const JsonVersions& versions) {
     merged["ratings"] = merge_maxima(versions.member("ratings"));
     merged["helped"] = merge_string_lists(versions.member("helped"));
     const Work own = read_work(versions.own);
+    const Work stored = read_work(versions.stored);
+    // A window that has not yet heard of a PIN must not remove or replace it.
+    if (!stored.pin_hash.value_or("").empty()) merged["pin"] = *stored.pin_hash;
     const bool is_homework = !own.digests.empty();
     // Where this window's answer wins, so does everything that describes that answer.
     const JsonVersions answers = versions.member("answers");
@@ -115,7 +120,7 @@ json merge_work(const JsonVersions& versions) {
     if (result.digests.empty()) return merged;
     // A hand-in is complete only if it was made from all of the merged answers.
     const auto has_handed_in = [&](const Work& side) { return !side.is_unfinished && side.answers == result.answers; };
-    merged["unfinished"] = !has_handed_in(own) && !has_handed_in(read_work(versions.stored));
+    merged["unfinished"] = !has_handed_in(own) && !has_handed_in(stored);
     return merged;
 }
 
@@ -167,23 +172,38 @@ json PracticeProgress::to_json() const {
     json all = json::object();
     for (const auto& [key, work] : work_)
         all[key] = write_work(work);
-    return {{"homework", homework_}, {"work", all}, {"exam", write_exam(exam_)}};
+    json root{{"homework", homework_}, {"work", all}, {"exam", write_exam(exam_)}};
+    if (!last_sign_out_.empty()) root["signed_out"] = last_sign_out_;
+    return root;
 }
 
 json PracticeProgress::merge(const JsonVersions& root) const {
     json merged = merge_members(root);
     merged["homework"] = merge_string_lists(root.member("homework"));
     merged["exam"] = merge_exam(root.member("exam"));
+    const JsonVersions sign_out = root.member("signed_out");
+    const bool has_signed_out_elsewhere = sign_out.has_stored_change() && sign_out.stored.is_string();
+    std::vector<std::string> removed;
     for (const auto& [key, work] : merged["work"].items()) {
         const JsonVersions versions = root.member("work").member(key);
-        if (versions.has_own_change() && versions.has_stored_change()) work = merge_work(versions);
+        if (!versions.has_own_change() || !versions.has_stored_change()) continue;
+        // A late change in this window must not bring back the answers that their student has removed.
+        if (has_signed_out_elsewhere && versions.stored.is_null()) {
+            removed.push_back(key);
+        } else {
+            work = merge_work(versions);
+        }
     }
+    for (const std::string& key : removed)
+        merged["work"].erase(key);
     return merged;
 }
 
 void PracticeProgress::load(const json& root) {
     work_.clear();
     homework_ = strings_in(member_of(root, "homework"));
+    const json& sign_out = member_of(root, "signed_out");
+    last_sign_out_ = sign_out.is_string() ? sign_out.get<std::string>() : "";
     exam_ = read_exam(member_of(root, "exam"));
     for (const auto& [key, work] : member_of(root, "work").items())
         work_[key] = read_work(work);

@@ -46,6 +46,9 @@ struct Work {
     std::map<std::string, std::vector<EarlierTry>, std::less<>> earlier_tries; // by task; the latest is last
     // The answers to versions of tasks that the current copy of the homework does not have, by "ID DIGEST".
     practice::Answers other_versions;
+    // What guards homework: the salted hash of a PIN, or an empty text if nobody else uses the device. It is not set
+    // until the student has been asked. Each work has its own copy, so that no merge can part answers from their guard.
+    std::optional<std::string> pin_hash;
 
     // None for anything but a solved challenge.
     Rating rating_of(const practice::Exercise& exercise) const;
@@ -72,6 +75,12 @@ class PracticeProgress final : public SharedFile {
     // Returns an empty Work if there is none.
     const Work& find(const std::string& key) const;
     Work& edit(const std::string& key) { return work_[key]; }
+    void remove(const std::string& key) { work_.erase(key); }
+    const std::map<std::string, Work>& all_work() const { return work_; }
+
+    // A random text that changes whenever a student closes their answers. That signs out all windows.
+    const std::string& last_sign_out() const { return last_sign_out_; }
+    void set_last_sign_out(std::string id) { last_sign_out_ = std::move(id); }
 
     // The files of the homework that was begun last, the latest first.
     const std::vector<std::string>& homework() const { return homework_; }
@@ -89,6 +98,7 @@ class PracticeProgress final : public SharedFile {
 
     std::map<std::string, Work> work_;
     std::vector<std::string> homework_;
+    std::string last_sign_out_;
     ExamTry exam_;
     Work no_work_;
 };

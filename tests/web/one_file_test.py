@@ -62,9 +62,32 @@ def students_page(page):
     return download(page, "Save the students’ web page")
 
 
-def sign_in(page):
+def fill(page, label, text):
+    """Fills a field as a screen reader does."""
+    page.until(lambda: page.ask("""const input = [...document.querySelectorAll("#mirror input")]
+            .find((element) => element.getAttribute("aria-label") === arguments[0]);
+        if (input) Object.assign(input, { value: arguments[1] }).dispatchEvent(new Event("input", { bubbles: true }));
+        return Boolean(input)""", label, text), f"a field “{label}”", looks=300)
+    page.settles()
+    page.settles()
+
+
+def enter_name(page, name):
     reads(page, TITLE)
-    page.ask("send_event('text', '7')")
+    fill(page, "Your name or student number", name)
+    press(page, "Open my tasks")
+
+
+def sign_in(page, name="7"):
+    """Signs in on a device that nobody else uses."""
+    enter_name(page, name)
+    page.until(lambda: shows(page, "other people") or shows(page, "Close my answers"), "the question, or the tasks")
+    if shows(page, "other people"):
+        press(page, "No, only I")
+
+
+def enter_pin(page, pin):
+    fill(page, "PIN", pin)
     press(page, "Open my tasks")
 
 
@@ -97,6 +120,17 @@ def course_site(page, html):
             server.shutdown()
 
 
+def open_deaf_tab(page, address):
+    """The tab hears nothing of the others, as if all answered at once. So it has to merge when it writes."""
+    page.browser.switch_to.new_window("tab")
+    page.browser.execute_cdp_cmd("Page.addScriptToEvaluateOnNewDocument", {"source": """
+        window.BroadcastChannel = class extends BroadcastChannel { set onmessage(_) {} };
+        for (const type of ["focus", "visibilitychange"])
+            addEventListener(type, (event) => event.stopImmediatePropagation(), true)"""})
+    page.open(address)
+    return page.browser.current_window_handle
+
+
 @test(link="#place=teach", site=True)
 def homework_in_two_tabs_and_a_frame_keeps_every_answer(page):
     browser = page.browser
@@ -104,14 +138,8 @@ def homework_in_two_tabs_and_a_frame_keeps_every_answer(page):
         page.open(site + "homework.html")
         sign_in(page)
         first = browser.current_window_handle
-        browser.switch_to.new_window("tab")
-        second = browser.current_window_handle
-        # This tab hears nothing of the others, as if all answered at once. So it has to merge when it writes.
-        browser.execute_cdp_cmd("Page.addScriptToEvaluateOnNewDocument", {"source": """
-            window.BroadcastChannel = class extends BroadcastChannel { set onmessage(_) {} };
-            for (const type of ["focus", "visibilitychange"])
-                addEventListener(type, (event) => event.stopImmediatePropagation(), true)"""})
-        page.open(site + "homework.html")
+        page.has_stored('"pin"', "practice.json")
+        second = open_deaf_tab(page, site + "homework.html")
         sign_in(page)
 
         browser.switch_to.new_window("tab")
@@ -134,6 +162,50 @@ def homework_in_two_tabs_and_a_frame_keeps_every_answer(page):
             assert tasks_in(download(page, "Save a copy")) == ["a", "b", "c"]
 
 
+@test(link="#place=teach", site=True)
+def a_pin_guards_answers_and_closing_them_signs_out_every_tab(page):
+    browser = page.browser
+    with course_site(page, students_page(page)) as site:
+        page.open(site + "homework.html")
+        first = browser.current_window_handle
+        enter_name(page, "Li Wei")
+        press(page, "Yes. Guard")
+        for label in "PIN", "The same PIN again":
+            fill(page, label, "4815")
+        press(page, "Use this PIN")
+        answer(page, 1)
+        page.has_stored('"a":["', "practice.json")
+
+        browser.switch_to.new_window("tab")
+        second = browser.current_window_handle
+        page.open(site + "homework.html")
+        enter_name(page, "li wei")
+        enter_pin(page, "1234")
+        reads(page, "That PIN is wrong")
+        enter_pin(page, "4815")
+        reads(page, "1 of 4")
+        press(page, "1. ")
+        deaf = open_deaf_tab(page, site + "homework.html")
+        enter_name(page, "Li Wei")
+        enter_pin(page, "4815")
+        reads(page, "1 of 4")
+
+        browser.switch_to.window(first)
+        assert tasks_in(download(page, "Close my answers", "Save them first")) == ["a"]
+        press(page, "Remove them")
+        page.has_stored('"work":{}', "practice.json")
+        browser.switch_to.window(deaf)
+        press(page, "2. ")
+        press(page, "Yes")
+        for window in deaf, second, first:
+            browser.switch_to.window(window)
+            reads(page, "Open my tasks")
+            assert not shows(page, "Wei") and not shows(page, "wei")
+        page.reload()
+        sign_in(page, "Li Wei")
+        reads(page, "0 of 4")
+
+
 @test(link="file:", firefox=True)
 def homework_in_one_file_is_done_from_the_disk_and_marked(page):
     blank = page.browser.current_url.split("#")[0]
@@ -141,17 +213,17 @@ def homework_in_one_file_is_done_from_the_disk_and_marked(page):
     with tempfile.TemporaryDirectory() as folder:
         open_from_disk(page, folder, html)
         assert page.ask("return JSON.parse(carried.text).for_students")
-        sign_in(page)
+        sign_in(page, "Bob O’Neil")
         answer(page, 2)
         page.has_stored('"b":["', "practice.json")
         page.open(page.browser.current_url + "?again")
-        sign_in(page)
+        sign_in(page, "Bob O'Neil")
         hand_in = download(page, "Save a copy")
         assert download_web_page(page) == html, "a page writes itself exactly, and without any answers"
     assert tasks_in(hand_in) == ["b"]
     page.open(blank)
     drop(page, {"teacher.json": ASSIGNMENT, "answers.txt": hand_in.encode()})
-    page.tells("7: ")
+    page.tells("Bob O’Neil: ")
 
 
 @test(link="#place=teach")

@@ -38,8 +38,11 @@ def persistent_storage_is_requested_once_a_student_has_signed_in(page):
     page.ask("window.requests = 0; navigator.storage.persist = async () => ++requests")
     drop(page, {"homework.json": (STORED / "assignment.json").read_bytes()})
     page.until(lambda: page.ask("return document.activeElement === field"), "the page asks for a name")
-    assert page.ask("return requests") == 0
     page.press("7", Keys.ENTER)
+    page.tells("other people")
+    page.rests()
+    assert page.ask("return requests") == 0
+    page.ask("[...document.querySelectorAll('#mirror button')].find((button) => button.textContent.startsWith('No, only')).click()")
     page.rests()
     assert page.ask("return requests") == 1
 

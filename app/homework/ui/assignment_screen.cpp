@@ -14,14 +14,14 @@
 #include "app/practice/ui/task_screen.h"
 #include "raft/core/join.h"
 #include "raft/file/text/typed_text.h"
+#include "raft/practice/student_names.h"
 
 namespace app {
 namespace {
 
-struct SignInStudent : ScreenAction {
-    std::string name;
+struct SignOutStudent : ScreenAction {
+    bool removes_answers = false;
 };
-struct SignOutStudent : ScreenAction {};
 struct ResolveConflicts : ScreenAction {
     bool takes_hand_in = false; // otherwise the stored answers stay
 };
@@ -61,12 +61,8 @@ void draw_task_list(const PageContext& context, const AssignmentWork& work) {
     }
 }
 
-// Returns the catalog key of what is wrong with the typed name, or nullptr.
-const char* sign_in_problem(const std::string& name, lesson::SignIn kind) {
-    if (name.size() > practice::kMaxNameBytes) return "practice.name_too_long";
-    const std::string plain = practice::normalized_student(name);
-    const bool lacks_digit = !plain.empty() && plain.find_first_of("0123456789") == std::string::npos;
-    return kind == lesson::SignIn::Number && lacks_digit ? "practice.not_a_number" : nullptr;
+bool has_pin(const AssignmentWork& work) {
+    return !work.stored().pin_hash.value_or("").empty();
 }
 
 void conflict_question(const PageContext& context, std::size_t count) {
@@ -99,6 +95,18 @@ std::optional<StorageWarning> AssignmentScreen::storage_warning() const {
     return storage_warning_of(*work_, workspace());
 }
 
+std::string AssignmentScreen::spoken_text() const {
+    if (shows_form()) return catalog_text(form_.question_key(*work_));
+    return catalog_text(is_closing_ ? "sign_out.question" : "practice.title");
+}
+
+// Whoever comes back to the screen may be somebody else.
+std::optional<FileProblem> AssignmentScreen::leave() {
+    form_.reset();
+    is_closing_ = false;
+    return std::nullopt;
+}
+
 // --- Actions ---
 
 bool AssignmentScreen::handle(const Action& action, Actions& consequences) {
@@ -107,15 +115,11 @@ bool AssignmentScreen::handle(const Action& action, Actions& consequences) {
         if (go->step < work_->assignment().exercises.size() && !work_->needs_student())
             consequences.emplace_back(PushScreen{make_task_screen(workspace(), work_, go->step)});
     } else if (const auto* student = action.get_if<SignInStudent>()) {
-        sign_in(student->name);
-        save_practice_progress(workspace());
-    } else if (action.is<SignOutStudent>()) {
-        workspace().shared.get<StudentHomework>().sign_out();
+        sign_in(*student, consequences);
+    } else if (const auto* leaving = action.get_if<SignOutStudent>()) {
+        sign_out(leaving->removes_answers, consequences);
     } else if (const auto* resume = action.get_if<ResumeFromHandIn>()) {
-        sign_in(resume->hand_in.student);
-        conflicts_ = {.student = work_->student(), .answers = merge_hand_in(*work_, resume->hand_in)};
-        consequences = {ShowDialog{Dialog::None}, ShowNotice{{.key = "practice.resumed"}}};
-        save_practice_progress(workspace());
+        resume_from(resume->hand_in, consequences);
     } else if (const auto* choice = action.get_if<ResolveConflicts>()) {
         if (choice->takes_hand_in) adopt_answers(*work_, conflicts_.answers);
         conflicts_ = {};
@@ -125,19 +129,56 @@ bool AssignmentScreen::handle(const Action& action, Actions& consequences) {
     } else if (action.is<SaveWebPage>()) {
         consequences.push_back(save_student_page(workspace(), work_->assignment()));
     } else if (const auto* saved = action.get_if<TextFileSaved>()) {
+        saved_text_ = saved->text;
         // Another window may have changed an answer while the dialog was open.
-        if (saved->text == work_->hand_in_file(workspace().settings.language).text) note_handed_in();
+        if (is_saved()) note_handed_in();
     } else {
         return false;
     }
     return true;
 }
 
-void AssignmentScreen::sign_in(const std::string& name) {
-    workspace().shared.get<StudentHomework>().sign_in(*work_, name);
-    typed_name_.clear();
+void AssignmentScreen::forget_student() {
+    last_sign_out_ = work_->progress().last_sign_out();
+    form_.reset();
+    is_closing_ = false;
+    saved_text_.clear();
     conflicts_ = {};
     unconfirmed_hand_in_.reset();
+}
+
+void AssignmentScreen::sign_in(const SignInStudent& student, Actions& consequences) {
+    forget_student();
+    workspace().shared.get<StudentHomework>().sign_in(*work_, student.name, student.pin_hash,
+                                                      student.hand_in ? Spelling::Exact : Spelling::Any);
+    if (student.hand_in) {
+        conflicts_ = {.key = work_->key(), .answers = merge_hand_in(*work_, *student.hand_in)};
+        consequences.emplace_back(ShowNotice{{.key = "practice.resumed"}});
+    }
+    save_practice_progress(workspace());
+}
+
+void AssignmentScreen::resume_from(const practice::HandIn& hand_in, Actions& consequences) {
+    consequences.emplace_back(ShowDialog{Dialog::None});
+    if (practice::name_key(hand_in.student) == practice::name_key(work_->student())) {
+        sign_in({{}, hand_in.student, work_->stored().pin_hash.value_or(""), hand_in}, consequences);
+    } else {
+        work_->sign_out();
+        form_.begin_with(hand_in, work_->progress(), consequences);
+    }
+}
+
+void AssignmentScreen::sign_out(bool removes_answers, Actions& consequences) {
+    auto& homework = workspace().shared.get<StudentHomework>();
+    if (removes_answers) {
+        homework.sign_out_and_remove(*work_);
+    } else {
+        homework.sign_out(*work_);
+    }
+    save_practice_progress(workspace());
+    forget_student();
+    // This replaces the notice about a saved file, whose name has that of the student.
+    consequences.emplace_back(ShowNotice{{.key = removes_answers ? "sign_out.removed" : "sign_out.kept"}});
 }
 
 void AssignmentScreen::hand_in(Destination destination, Actions& consequences) {
@@ -163,6 +204,11 @@ void AssignmentScreen::note_handed_in() {
 
 void AssignmentScreen::draw_page(const PageContext& context) {
     constexpr float kWidth = 38; // em
+    if (last_sign_out_ != work_->progress().last_sign_out()) {
+        // The answers were closed on another screen. A dialog or a notice may still show the name in that of a file.
+        forget_student();
+        context.actions.insert(context.actions.end(), {ShowDialog{Dialog::None}, DismissNotice{}});
+    }
     draw_column(context.style, "###assignment", kWidth, [&] { draw_contents(context); });
 }
 
@@ -175,8 +221,10 @@ void AssignmentScreen::draw_contents(const PageContext& context) {
         prose(style, line, style.theme.text);
     if (!assignment.is_homework) {
         draw_task_list(context, *work_);
-    } else if (work_->needs_student()) {
-        draw_sign_in_form(context);
+    } else if (shows_form()) {
+        form_.draw(context, *work_);
+    } else if (is_closing_) {
+        draw_closing_question(context);
     } else {
         draw_student(context);
         draw_task_list(context, *work_);
@@ -184,35 +232,37 @@ void AssignmentScreen::draw_contents(const PageContext& context) {
     }
 }
 
-void AssignmentScreen::draw_sign_in_form(const PageContext& context) {
+// Only answers that are in a file can be removed. The clipboard does not count, because the next copy replaces it.
+void AssignmentScreen::draw_closing_question(const PageContext& context) {
     const Style& style = context.style;
-    const lesson::SignIn kind = work_->assignment().settings.sign_in;
-    const std::string key = "practice.sign_in_" + std::string(lesson::kSignInNames[static_cast<std::size_t>(kind)]);
-    section_heading(style, style.text(key));
-    const bool is_touch_screen = style.touch_size > 0;
-    if (ImGui::IsWindowAppearing() && !is_touch_screen) ImGui::SetKeyboardFocusHere();
-    if (auto typed = text_field("###student", style.text(key), typed_name_)) typed_name_ = std::move(*typed);
-    const bool is_entered = ImGui::IsItemDeactivated() && enter_pressed();
-
-    const char* problem = sign_in_problem(typed_name_, kind);
-    if (problem != nullptr) {
-        prose(style, style.text(problem), style.theme.trouble_text, kSmall);
+    const auto choice = [&](const char* key, const Action& action) {
+        if (list_row(style, {key, std::string(style.text(key)), "▸"})) context.actions.push_back(action);
+    };
+    student_name(style, work_->student());
+    question_heading(style, "sign_out.question");
+    const char* keep = has_pin(*work_) ? "sign_out.keep" : "sign_out.keep_unguarded";
+    // The row that removes comes second, so that a double click on the row that saves cannot reach it.
+    if (is_saved()) {
+        prose(style, style.text("sign_out.saved"), style.theme.text, kSmall);
+        choice(keep, SignOutStudent{});
+        choice("sign_out.remove", SignOutStudent{{}, /*removes_answers=*/true});
     } else {
-        prose(style, style.text("practice.name_first"), style.theme.text, kSmall);
+        prose(style, style.text("sign_out.unsaved"), style.theme.text, kSmall);
+        choice("sign_out.save", HandInAnswers{{}, Destination::File});
+        choice(keep, SignOutStudent{});
     }
-    const bool is_valid = problem == nullptr && !practice::normalized_student(typed_name_).empty();
-    const bool is_pressed =
-        page_button(context, {.key = "practice.begin", .is_enabled = is_valid, .is_primary = true, .begins_row = true});
-    if (is_pressed || (is_entered && is_valid)) context.actions.emplace_back(SignInStudent{{}, typed_name_});
-    action_button(context, {"practice.resume"}, ShowDialog{Dialog::Open});
+    if (page_button(context, {.key = "sign_out.cancel", .begins_row = true})) is_closing_ = false;
 }
 
-void AssignmentScreen::draw_student(const PageContext& context) const {
+void AssignmentScreen::draw_student(const PageContext& context) {
     const Style& style = context.style;
-    ImGui::AlignTextToFramePadding();
-    text_colored(ellipsize(file::printable(work_->student()), ImGui::GetContentRegionAvail().x), style.theme.text);
-    action_button(context, {"practice.sign_out"}, SignOutStudent{});
-    if (conflicts_.student == work_->student() && !conflicts_.answers.empty())
+    student_name(style, work_->student());
+    if (page_button(context, {"practice.sign_out"})) {
+        is_closing_ = !work_->stored().answers.empty();
+        if (!is_closing_) context.actions.emplace_back(SignOutStudent{});
+    }
+    if (!has_pin(*work_) && page_button(context, {"sign_in.add_pin"})) form_.begin_choosing_pin(work_->student());
+    if (conflicts_.key == work_->key() && !conflicts_.answers.empty())
         conflict_question(context, conflicts_.answers.size());
     if (!context.window.is_in_browser || workspace().storage.is_failing()) return;
     // Safari deletes a site's storage after seven days without a visit, even if the page has asked it not to.

@@ -175,6 +175,7 @@ bool MarksScreen::handle(const Action& action, Actions& consequences) {
         shows_moodle_steps_ = false;
     } else if (action.is<ClearHandIns>()) {
         job_.change_marking().clear();
+        job_.lone_hand_in.reset();
         shows_moodle_steps_ = false;
     } else if (action.is<Undo>() && marking().can_undo_clear()) {
         job_.change_marking().undo_clear();
@@ -234,6 +235,8 @@ void MarksScreen::take_assignment(const practice::Assignment& opened, Actions& c
         if (&job != &job_) consequences.emplace_back(PushScreen{std::make_shared<MarksScreen>(workspace(), job)});
     } else if (job_.lone_hand_in && job_.lone_hand_in->fingerprint == opened.fingerprint) {
         consequences = {open_as_student(workspace(), opened), ResumeFromHandIn{{}, *job_.lone_hand_in}};
+        // It was never meant for marking, so no copy of it stays behind for the next user.
+        if (marking().assignment() == nullptr && marking().received().size() <= 1) job_.change_marking() = Marking();
         job_.lone_hand_in.reset();
     } else {
         consequences.emplace_back(ShowNotice{{.is_error = true, .key = "marks.students_copy"}});

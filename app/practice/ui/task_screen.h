@@ -20,7 +20,7 @@ class TaskScreen : public PageScreen, public PlaysItem {
   public:
     // `task` is an index into the assignment's exercises.
     TaskScreen(const Workspace& workspace, std::shared_ptr<AssignmentWork> work, std::size_t task)
-        : PageScreen(workspace), work_(std::move(work)), task_(task), student_(work_->student()) {}
+        : PageScreen(workspace), work_(std::move(work)), task_(task), key_(work_->key()) {}
 
     std::string place() const override { return "practice"; }
     std::string title() const override;
@@ -28,7 +28,7 @@ class TaskScreen : public PageScreen, public PlaysItem {
     std::string address() const override { return work_->is_shipped() ? Screen::address() : ""; }
     const CourseItem* item() const override;
     // Back must not show the answers of a student who has signed out.
-    bool is_obsolete() const override { return work_->student() != student_ || work_->needs_student(); }
+    bool is_obsolete() const override { return work_->key() != key_ || work_->needs_student(); }
     std::optional<StorageWarning> storage_warning() const override { return storage_warning_of(*work_, workspace()); }
 
     const practice::Exercise& exercise() const { return work_->assignment().exercises[task_]; }
@@ -44,7 +44,7 @@ class TaskScreen : public PageScreen, public PlaysItem {
   private:
     std::shared_ptr<AssignmentWork> work_;
     std::size_t task_;
-    std::string student_; // who has opened the task
+    std::string key_; // of the work, when the task was opened
 };
 
 // Returns a ChallengeScreen or a QuestionScreen.

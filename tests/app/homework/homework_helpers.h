@@ -22,10 +22,16 @@ inline void open_as_file(Interface& ui, const std::string& name, const std::stri
     ui.apply(app::OpenFile{(ui.folder() / name).string()});
 }
 
-inline void sign_in(Interface& ui, std::string_view name) {
+inline void enter_name(Interface& ui, std::string_view name) {
     ui.click("student");
     ui.type(name);
     ui.press("Enter");
+}
+
+// Signs in on a device that nobody else uses.
+inline void sign_in(Interface& ui, std::string_view name) {
+    enter_name(ui, name);
+    if (ui.exists("sign_in.own")) ui.click("sign_in.own");
 }
 
 inline const practice::Answers& open_answers(Interface& ui) {

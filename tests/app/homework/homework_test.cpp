@@ -259,6 +259,7 @@ TEST(Homework, resumes_from_a_hand_in_on_another_computer_and_shows_no_points) {
         open_as_file(ui, "first", files[0]);
         open_as_file(ui, "second", files[1]);
         ASSERT_TRUE(is_on<app::AssignmentScreen>(ui));
+        ui.click("sign_in.own");
         EXPECT_EQ(open_answers(ui), hand_in.answers);
         save_as(ui, "practice.save_answers", ui.folder() / "again.txt");
         ui.click("place_learn");

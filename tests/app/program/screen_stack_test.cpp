@@ -20,6 +20,7 @@ void begin_homework(Interface& ui, const std::string& folder, std::string_view s
     ui.apply(app::OpenPastedText{app::student_copy(std::get<practice::Assignment>(loaded))});
     fill_field(ui, "student", student);
     ui.press("Enter");
+    if (ui.exists("sign_in.own")) ui.click("sign_in.own");
 }
 
 void mark_stored_class(Interface& ui, const std::string& folder) {
