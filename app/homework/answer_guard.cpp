@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "app/homework/assignment_editor.h"
 #include "raft/core/utf8.h"
 #include "raft/file/text/typed_text.h"
@@ -66,6 +68,10 @@ Guard guard_of(const PracticeProgress& progress, std::string_view name) {
         guard = Guard::None;
     }
     return guard;
+}
+
+bool has_work(const PracticeProgress& progress, const std::string& fingerprint, std::string_view name) {
+    return std::ranges::count(work_named(progress, name), fingerprint, &NamedWork::fingerprint) > 0;
 }
 
 bool is_valid_pin(std::string_view pin) {

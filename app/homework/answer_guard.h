@@ -16,6 +16,8 @@ enum class Guard : std::uint8_t {
     Pin,
 };
 Guard guard_of(const PracticeProgress& progress, std::string_view name);
+// Returns whether work on this assignment is stored under the name, with any PIN.
+bool has_work(const PracticeProgress& progress, const std::string& fingerprint, std::string_view name);
 
 inline constexpr std::size_t kMinPinDigits = 4;
 inline constexpr std::size_t kMaxPinDigits = 8;

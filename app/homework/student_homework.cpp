@@ -50,15 +50,24 @@ const std::vector<practice::Assignment>& StudentHomework::begun() const {
 }
 
 std::shared_ptr<AssignmentWork> StudentHomework::open(practice::Assignment assignment) {
+    return open_with(std::move(assignment), progress_);
+}
+
+std::shared_ptr<AssignmentWork> StudentHomework::open_trial(practice::Assignment assignment) {
+    return open_with(std::move(assignment), trial_progress_);
+}
+
+std::shared_ptr<AssignmentWork> StudentHomework::open_with(practice::Assignment assignment,
+                                                           PracticeProgress& progress) {
     sign_out_of(assignment.fingerprint);
     // The screens of the same file share one object, so that signing in again also counts for the earlier ones.
     std::shared_ptr<AssignmentWork> work;
     for (const auto& earlier : open_work()) {
-        if (earlier->assignment().source == assignment.source) work = earlier;
+        if (&earlier->progress() == &progress && earlier->assignment().source == assignment.source) work = earlier;
     }
     if (!work) {
-        work = std::make_shared<AssignmentWork>(std::move(assignment), AssignmentWork::Source::File, progress_,
-                                                languages_);
+        work =
+            std::make_shared<AssignmentWork>(std::move(assignment), AssignmentWork::Source::File, progress, languages_);
     }
     std::erase_if(opened_, [&](const auto& other) { return other.expired() || other.lock() == work; });
     opened_.insert(opened_.begin(), work);
@@ -86,6 +95,7 @@ void StudentHomework::sign_in(AssignmentWork& work, const std::string& name, con
     }
     work.sign_in(claim_work(work.progress(), assignment, name, pin_hash, spelling));
     switch_answers_to_this_version(work);
+    if (is_trial(work)) return;
 
     std::vector<std::string> files = begun_files_except(assignment.fingerprint);
     files.insert(files.begin(), assignment.source);
@@ -119,10 +129,20 @@ void StudentHomework::sign_out_of(const std::string& fingerprint) {
     }
 }
 
-const practice::Assignment* StudentHomework::find(const std::string& fingerprint) const {
+const practice::Assignment* StudentHomework::find_open(const std::string& fingerprint) const {
     for (const auto& work : open_work()) {
-        if (work->assignment().is_homework && work->assignment().fingerprint == fingerprint) return &work->assignment();
+        const practice::Assignment& assignment = work->assignment();
+        if (assignment.is_homework && assignment.fingerprint == fingerprint && !is_trial(*work)) return &assignment;
     }
+    return nullptr;
+}
+
+bool StudentHomework::may_be_own(const practice::HandIn& hand_in) const {
+    return find_open(hand_in.fingerprint) != nullptr || has_work(progress_, hand_in.fingerprint, hand_in.student);
+}
+
+const practice::Assignment* StudentHomework::find(const std::string& fingerprint) const {
+    if (const practice::Assignment* assignment = find_open(fingerprint)) return assignment;
     const auto found = std::ranges::find(begun(), fingerprint, &practice::Assignment::fingerprint);
     return found == begun().end() ? nullptr : &*found;
 }

@@ -14,6 +14,9 @@ class StudentHomework {
 
     // Opens the assignment with nobody signed in. If it is open already, its student is signed out.
     std::shared_ptr<AssignmentWork> open(practice::Assignment assignment);
+    // Opens it for its teacher, whose answers are not stored and do not count as homework of this device.
+    std::shared_ptr<AssignmentWork> open_trial(practice::Assignment assignment);
+    bool is_trial(const AssignmentWork& work) const { return &work.progress() == &trial_progress_; }
     // Returns null if no assignment has been opened since the start.
     const std::shared_ptr<AssignmentWork>& last_shown() const { return last_shown_; }
     void note_shown(std::shared_ptr<AssignmentWork> work) { last_shown_ = std::move(work); }
@@ -27,12 +30,16 @@ class StudentHomework {
 
     // Looks among the homework that is open or was begun on this device. Returns nullptr if there is none.
     const practice::Assignment* find(const std::string& fingerprint) const;
+    // Returns whether the hand-in's homework is open, or its student has worked on it on this device.
+    bool may_be_own(const practice::HandIn& hand_in) const;
     // Returns the homework that was begun and not handed in, the latest first.
     std::vector<const practice::Assignment*> unfinished() const;
     // Stops offering it as unfinished. The answers stay.
     void dismiss(const std::string& fingerprint);
 
   private:
+    std::shared_ptr<AssignmentWork> open_with(practice::Assignment assignment, PracticeProgress& progress);
+    const practice::Assignment* find_open(const std::string& fingerprint) const;
     std::vector<std::shared_ptr<AssignmentWork>> open_work() const;
     void sign_out_of(const std::string& fingerprint);
     bool is_handed_in(const std::string& fingerprint) const;
@@ -41,6 +48,7 @@ class StudentHomework {
     std::vector<std::string> begun_files_except(const std::string& fingerprint) const;
 
     PracticeProgress& progress_;
+    PracticeProgress trial_progress_{std::filesystem::path()};
     const Languages& languages_;
     const practice::Assignment& shipped_;
     mutable std::vector<std::string> begun_files_; // those from which `begun_` was parsed

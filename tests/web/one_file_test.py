@@ -228,8 +228,7 @@ def homework_in_one_file_is_done_from_the_disk_and_marked(page):
 
 @test(link="#place=teach")
 def homework_warns_for_as_long_as_the_browser_stores_nothing(page):
-    drop(page, {"teacher.json": ASSIGNMENT})
-    press(page, "Try it")
+    drop(page, {"students.json": json.dumps(json.loads(ASSIGNMENT) | {"for_students": True}).encode()})
     sign_in(page)
     page.ask("""window.put = IDBObjectStore.prototype.put;
         IDBObjectStore.prototype.put = function () { this.transaction.abort(); }""")

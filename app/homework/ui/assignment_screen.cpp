@@ -219,6 +219,8 @@ void AssignmentScreen::draw_contents(const PageContext& context) {
     const std::string instructions = context.text(assignment.instructions);
     for (const std::string_view line : file::split_at(instructions, '\n'))
         prose(style, line, style.theme.text);
+    if (workspace().shared.get<StudentHomework>().is_trial(*work_))
+        prose(style, style.text("teacher.trial"), style.theme.candidate_text, kSmall);
     if (!assignment.is_homework) {
         draw_task_list(context, *work_);
     } else if (shows_form()) {

@@ -41,7 +41,9 @@ bool EditorScreen::handle(const Action& action, Actions& consequences) {
         consequences.emplace_back(ShareText{student_copy(editor().assignment())});
     } else if (action.is<TryAssignment>()) {
         LoadedAssignment copy = read_assignment(student_copy(editor().assignment()), shipped_challenges(workspace()));
-        consequences.push_back(open_as_student(workspace(), std::get<practice::Assignment>(std::move(copy))));
+        const auto trial =
+            workspace().shared.get<StudentHomework>().open_trial(std::get<practice::Assignment>(std::move(copy)));
+        consequences.emplace_back(PushScreen{std::make_shared<AssignmentScreen>(workspace(), trial)});
     } else if (action.is<ShowMarksOfAssignment>()) {
         MarkingJob& job = teaching_.choose_job(editor().assignment());
         consequences.emplace_back(PushScreen{std::make_shared<MarksScreen>(workspace(), job)});

@@ -102,18 +102,20 @@ Action route_assignment(const Workspace& workspace, const OpenAssignment& open) 
 }
 
 // Returns the actions that resume homework from the user's own hand-in, or no actions for someone else's.
-// A hand-in counts as the user's own if its homework is known on this device. The exception is a user who has the
-// teacher's copy open and is not doing homework right now.
+// A hand-in counts as the user's own while the user is doing its homework. Elsewhere it does only if there is a sign of
+// that student, and the teacher's copy is not open.
 Actions resume_own_hand_in(const Workspace& workspace, const Screen* top, const practice::HandIn& hand_in) {
-    const practice::Assignment* assignment = workspace.shared.get<StudentHomework>().find(hand_in.fingerprint);
-    const auto* assignment_screen = dynamic_cast<const AssignmentScreen*>(top);
-    const bool is_doing_homework = assignment_screen != nullptr || dynamic_cast<const TaskScreen*>(top) != nullptr;
-    const bool has_teacher_copy = workspace.shared.get<Teaching>().find_job(hand_in.fingerprint) != nullptr;
-    if (assignment == nullptr || (has_teacher_copy && !is_doing_homework)) return {};
-
     const ResumeFromHandIn resume{{}, hand_in};
+    const auto* assignment_screen = dynamic_cast<const AssignmentScreen*>(top);
     if (assignment_screen != nullptr && assignment_screen->work().assignment().fingerprint == hand_in.fingerprint)
         return {resume};
+
+    const auto& homework = workspace.shared.get<StudentHomework>();
+    const practice::Assignment* assignment = homework.find(hand_in.fingerprint);
+    const bool is_doing_homework = assignment_screen != nullptr || dynamic_cast<const TaskScreen*>(top) != nullptr;
+    const bool has_teacher_copy = workspace.shared.get<Teaching>().find_job(hand_in.fingerprint) != nullptr;
+    const bool is_own = is_doing_homework || (!has_teacher_copy && homework.may_be_own(hand_in));
+    if (assignment == nullptr || !is_own) return {};
     return {open_as_student(workspace, *assignment), resume};
 }
 

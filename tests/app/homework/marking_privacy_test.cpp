@@ -71,5 +71,30 @@ TEST(Marking, the_name_of_a_file_does_not_reveal_an_anonymous_student) {
                 AllOf(HasSubstr("the same name and answers: 102-1"), Not(HasSubstr("Wei"))));
 }
 
+TEST(Marking, takes_a_hand_in_after_the_teacher_has_tried_the_homework_and_restarted) {
+    const practice::Assignment assignment = assignment_in(teacher_copy());
+    // With the students' copy, the program cannot tell the teacher from a student who has that name.
+    for (const bool uses_students_copy : {false, true}) {
+        const TempFolder folder;
+        {
+            Interface ui({.folder = folder.path()});
+            if (uses_students_copy) {
+                open_as_file(ui, "students.json", app::student_copy(assignment));
+            } else {
+                ui.apply(app::OpenFile{teacher_copy()});
+                ui.click("teacher.try");
+            }
+            sign_in(ui, uses_students_copy ? "Teacher" : "Ann");
+            ui.choose({"task_possible", "choice_yes"});
+        }
+        Interface ui({.folder = folder.path(), .page = "place=learn"});
+        EXPECT_EQ(ui.exists("continue_homework0"), uses_students_copy);
+        open_as_file(ui, "a.txt", practice::write_hand_in(perfect_hand_in(assignment, "Ann")));
+        ASSERT_TRUE(is_on<app::MarksScreen>(ui));
+        ui.apply(app::OpenFile{teacher_copy()});
+        EXPECT_THAT(totals_of(ui), ElementsAre(practice::max_points(assignment)));
+    }
+}
+
 } // namespace
 } // namespace app_tests::practice_helpers

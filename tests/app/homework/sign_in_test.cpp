@@ -311,5 +311,16 @@ TEST(ClosingAnswers, a_late_window_neither_brings_back_removed_answers_nor_drops
     EXPECT_EQ(merged.find("2 ann").pin_hash, "hash");
 }
 
+TEST(SignIn, her_own_hand_in_leads_from_the_home_page_to_her_pin) {
+    Interface ui;
+    answer_as_li_wei(ui);
+    const std::string hand_in = shown_work(ui).hand_in_file("en").text;
+    Interface later({.folder = ui.folder(), .page = "place=learn"});
+    open_as_file(later, "a.txt", hand_in);
+    EXPECT_TRUE(shown_work(later).needs_student());
+    enter_pin(later, "48151623");
+    EXPECT_EQ(open_answers(later), answers_of_li_wei());
+}
+
 } // namespace
 } // namespace app_tests::practice_helpers
