@@ -2,8 +2,10 @@
 
 #include <algorithm>
 
+#include "app/framework/user_json.h"
 #include "app/homework/assignment_editor.h"
 #include "app/practice/assignment_files.h"
+#include "raft/lesson/lesson_json.h"
 #include "raft/practice/class_marks.h"
 #include "raft/practice/student_names.h"
 
@@ -31,12 +33,21 @@ void switch_answers_to_this_version(AssignmentWork& work) {
     if (!stored.answers.empty() && work.open_task_count() > 0) stored.is_unfinished = true;
 }
 
+std::optional<practice::Assignment> carried_assignment(const Workspace& workspace) {
+    const std::optional<std::string> text = read_user_file(carried_file(workspace.assets));
+    if (!text || !lesson::is_lesson(*text)) return std::nullopt;
+    LoadedAssignment loaded = read_assignment(*text, shipped_challenges(workspace));
+    auto* assignment = std::get_if<practice::Assignment>(&loaded);
+    return assignment == nullptr ? std::nullopt : std::optional(std::move(*assignment));
+}
+
 } // namespace
 
 StudentHomework::StudentHomework(const Workspace& workspace)
     : progress_(practice_state(workspace).progress),
       languages_(workspace.languages),
-      shipped_(shipped_challenges(workspace)) {}
+      shipped_(shipped_challenges(workspace)),
+      carried_(carried_assignment(workspace)) {}
 
 const std::vector<practice::Assignment>& StudentHomework::begun() const {
     if (begun_files_ == progress_.homework()) return begun_;
@@ -50,6 +61,7 @@ const std::vector<practice::Assignment>& StudentHomework::begun() const {
 }
 
 std::shared_ptr<AssignmentWork> StudentHomework::open(practice::Assignment assignment) {
+    if (assignment.is_homework && assignment.settings.is_for_students) remember(assignment);
     return open_with(std::move(assignment), progress_);
 }
 
@@ -85,7 +97,6 @@ std::vector<std::shared_ptr<AssignmentWork>> StudentHomework::open_work() const 
 
 void StudentHomework::sign_in(AssignmentWork& work, const std::string& name, const std::string& pin_hash,
                               Spelling spelling) {
-    constexpr std::size_t kMaxRemembered = 4;
     const practice::Assignment& assignment = work.assignment();
     sign_out_of(assignment.fingerprint);
     for (const auto& other : open_work()) {
@@ -95,11 +106,12 @@ void StudentHomework::sign_in(AssignmentWork& work, const std::string& name, con
     }
     work.sign_in(claim_work(work.progress(), assignment, name, pin_hash, spelling));
     switch_answers_to_this_version(work);
-    if (is_trial(work)) return;
+    if (!is_trial(work)) remember(assignment);
+}
 
+void StudentHomework::remember(const practice::Assignment& assignment) {
     std::vector<std::string> files = begun_files_except(assignment.fingerprint);
     files.insert(files.begin(), assignment.source);
-    if (files.size() > kMaxRemembered) files.resize(kMaxRemembered);
     progress_.set_homework(std::move(files));
 }
 
@@ -134,7 +146,7 @@ const practice::Assignment* StudentHomework::find_open(const std::string& finger
         const practice::Assignment& assignment = work->assignment();
         if (assignment.is_homework && assignment.fingerprint == fingerprint && !is_trial(*work)) return &assignment;
     }
-    return nullptr;
+    return carried_ && carried_->is_homework && carried_->fingerprint == fingerprint ? carried() : nullptr;
 }
 
 bool StudentHomework::may_be_own(const practice::HandIn& hand_in) const {
@@ -156,7 +168,14 @@ std::vector<const practice::Assignment*> StudentHomework::unfinished() const {
 }
 
 void StudentHomework::dismiss(const std::string& fingerprint) {
+    const auto found = std::ranges::find(begun(), fingerprint, &practice::Assignment::fingerprint);
+    if (found != begun().end()) dismissed_ = *found;
     progress_.set_homework(begun_files_except(fingerprint));
+}
+
+void StudentHomework::undo_dismiss() {
+    remember(*dismissed_);
+    dismissed_.reset();
 }
 
 std::vector<std::string> StudentHomework::begun_files_except(const std::string& fingerprint) const {

@@ -12,7 +12,8 @@ class StudentHomework {
   public:
     explicit StudentHomework(const Workspace& workspace);
 
-    // Opens the assignment with nobody signed in. If it is open already, its student is signed out.
+    // Opens the assignment with nobody signed in. If it is open already, its student is signed out. A students' copy is
+    // remembered, because it may have come as a link that a reload forgets.
     std::shared_ptr<AssignmentWork> open(practice::Assignment assignment);
     // Opens it for its teacher, whose answers are not stored and do not count as homework of this device.
     std::shared_ptr<AssignmentWork> open_trial(practice::Assignment assignment);
@@ -28,14 +29,20 @@ class StudentHomework {
     // Also removes the student's answers to this assignment from the device.
     void sign_out_and_remove(const AssignmentWork& work);
 
-    // Looks among the homework that is open or was begun on this device. Returns nullptr if there is none.
+    // Returns the assignment for which this web page was saved, or nullptr.
+    const practice::Assignment* carried() const { return carried_ ? &*carried_ : nullptr; }
+    // Looks among the homework that is open, carried, or was begun on this device. Returns nullptr if there is none.
     const practice::Assignment* find(const std::string& fingerprint) const;
-    // Returns whether the hand-in's homework is open, or its student has worked on it on this device.
+    // Returns whether the hand-in's homework is open or carried, or its student has worked on it on this device.
     bool may_be_own(const practice::HandIn& hand_in) const;
     // Returns the homework that was begun and not handed in, the latest first.
     std::vector<const practice::Assignment*> unfinished() const;
     // Stops offering it as unfinished. The answers stay.
     void dismiss(const std::string& fingerprint);
+    // Returns the homework that undo_dismiss() brings back, or nullptr.
+    const practice::Assignment* dismissed() const { return dismissed_ ? &*dismissed_ : nullptr; }
+    void undo_dismiss();
+    void forget_dismissed() { dismissed_.reset(); }
 
   private:
     std::shared_ptr<AssignmentWork> open_with(practice::Assignment assignment, PracticeProgress& progress);
@@ -45,12 +52,15 @@ class StudentHomework {
     bool is_handed_in(const std::string& fingerprint) const;
     // Parses PracticeProgress::homework() again if it has changed.
     const std::vector<practice::Assignment>& begun() const;
+    void remember(const practice::Assignment& assignment);
     std::vector<std::string> begun_files_except(const std::string& fingerprint) const;
 
     PracticeProgress& progress_;
     PracticeProgress trial_progress_{std::filesystem::path()};
     const Languages& languages_;
     const practice::Assignment& shipped_;
+    std::optional<practice::Assignment> carried_;
+    std::optional<practice::Assignment> dismissed_;
     mutable std::vector<std::string> begun_files_; // those from which `begun_` was parsed
     mutable std::vector<practice::Assignment> begun_;
     std::vector<std::weak_ptr<AssignmentWork>> opened_; // the latest first; their screens own them

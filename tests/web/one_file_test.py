@@ -206,6 +206,19 @@ def a_pin_guards_answers_and_closing_them_signs_out_every_tab(page):
         reads(page, "0 of 4")
 
 
+@test(link="#place=teach", site=True, keeps=False)
+def the_home_page_of_the_students_page_leads_to_the_assignment_even_if_nothing_is_stored(page):
+    with course_site(page, students_page(page)) as site:
+        page.open(site + "homework.html")
+        reads(page, "Open my tasks")
+        press(page, "Home page")
+        page.until(lambda: "place=learn" in page.link(), "the address of the home page")
+        page.reload()
+        press(page, "Open the assignment: " + TITLE)
+        sign_in(page)
+        reads(page, "0 of 4")
+
+
 @test(link="file:", firefox=True)
 def homework_in_one_file_is_done_from_the_disk_and_marked(page):
     blank = page.browser.current_url.split("#")[0]

@@ -87,6 +87,7 @@ Action save_student_page(const Workspace& workspace, const practice::Assignment&
 Action open_as_student(const Workspace& workspace, practice::Assignment assignment) {
     const bool is_single_task = !assignment.is_homework && assignment.exercises.size() == 1;
     const std::shared_ptr<AssignmentWork> work = workspace.shared.get<StudentHomework>().open(std::move(assignment));
+    save_practice_progress(workspace);
     if (is_single_task) return PushScreen{make_task_screen(workspace, work, 0)};
     return PushScreen{std::make_shared<AssignmentScreen>(workspace, work)};
 }

@@ -19,6 +19,7 @@ struct ContinueDraft : ScreenAction {
 struct MakeChallenge : ScreenAction {};
 struct MarkHandIns : ScreenAction {};
 struct ReturnToAssignment : ScreenAction {};
+struct OpenCarriedAssignment : ScreenAction {};
 struct ContinueHomework : ScreenAction {
     std::string fingerprint;
 };
@@ -44,14 +45,25 @@ std::string reminder_text(const Workspace& workspace, std::string_view key, std:
     return catalog.fill(key, {{"title", lesson::strip_markup(title)}});
 }
 
-std::vector<Reminder> unfinished_homework(const Workspace& workspace) {
+// A page that was saved for an assignment always leads to it, even after it has been handed in.
+std::vector<Reminder> student_reminders(const Workspace& workspace) {
+    const auto& homework = workspace.shared.get<StudentHomework>();
+    const auto text = [&](std::string_view key, const practice::Assignment& assignment) {
+        return reminder_text(workspace, key, assignment.title.in(workspace.settings.language));
+    };
     std::vector<Reminder> reminders;
-    for (const practice::Assignment* assignment : workspace.shared.get<StudentHomework>().unfinished()) {
-        reminders.push_back(
-            {.id = "homework" + std::to_string(reminders.size()),
-             .text = reminder_text(workspace, "practice.continue", assignment->title.in(workspace.settings.language)),
-             .open = ContinueHomework{{}, assignment->fingerprint},
-             .dismiss = DismissHomework{{}, assignment->fingerprint}});
+    if (const practice::Assignment* dismissed = homework.dismissed())
+        reminders.push_back({"dismissed", text("practice.undo_dismiss", *dismissed), Undo{}});
+    const practice::Assignment* carried = homework.carried();
+    if (carried != nullptr)
+        reminders.push_back({"carried", text("practice.open_carried", *carried), OpenCarriedAssignment{}});
+    int number = 0;
+    for (const practice::Assignment* assignment : homework.unfinished()) {
+        if (carried != nullptr && assignment->fingerprint == carried->fingerprint) continue;
+        reminders.push_back({.id = "homework" + std::to_string(number++),
+                             .text = text("practice.continue", *assignment),
+                             .open = ContinueHomework{{}, assignment->fingerprint},
+                             .dismiss = DismissHomework{{}, assignment->fingerprint}});
     }
     return reminders;
 }
@@ -81,7 +93,7 @@ std::vector<Reminder> unsaved_drafts(const Workspace& workspace) {
 }
 
 std::vector<Reminder> homework_reminders(const Workspace& workspace, std::string_view place) {
-    return place == "teach" ? unsaved_drafts(workspace) : unfinished_homework(workspace);
+    return place == "teach" ? unsaved_drafts(workspace) : student_reminders(workspace);
 }
 
 // Returns the action that opens a teacher's copy in the editor, and any other assignment as a student sees it.
@@ -146,6 +158,9 @@ Action open_draft(const Workspace& workspace, const std::string& key) {
 bool apply_homework_action(const Workspace& workspace, const Screen* top, const Action& action, Actions& consequences) {
     auto& teaching = workspace.shared.get<Teaching>();
     auto& homework = workspace.shared.get<StudentHomework>();
+    // Only the page on which homework was dismissed offers to undo that.
+    if (homework.dismissed() != nullptr && action.as<NavigationAction>()) homework.forget_dismissed();
+
     if (action.is<MakeAssignment>()) {
         consequences = {PushScreen{std::make_shared<EditorScreen>(workspace, teaching.new_editor())}};
     } else if (const auto* draft = action.get_if<ContinueDraft>()) {
@@ -165,6 +180,11 @@ bool apply_homework_action(const Workspace& workspace, const Screen* top, const 
     } else if (const auto* dismissed = action.get_if<DismissHomework>()) {
         homework.dismiss(dismissed->fingerprint);
         save_practice_progress(workspace);
+    } else if (action.is<Undo>() && homework.dismissed() != nullptr) {
+        homework.undo_dismiss();
+        save_practice_progress(workspace);
+    } else if (action.is<OpenCarriedAssignment>()) {
+        consequences = {open_as_student(workspace, *homework.carried())};
     } else {
         return apply_run_draft_action(workspace, action, consequences);
     }

@@ -335,5 +335,20 @@ TEST(StoredWork, discarding_the_draft_of_a_lesson_can_be_undone) {
     EXPECT_EQ(stored.lessons.begin()->second.title, "Mine");
 }
 
+TEST(StoredWork, all_homework_that_was_opened_is_offered_and_hiding_it_can_be_undone) {
+    constexpr int kCount = 5;
+    Interface ui;
+    auto copy = nlohmann::json::parse(app::student_copy(assignment_in(teacher_copy())));
+    for (int week = 1; week <= kCount; ++week) {
+        copy["id"] = "week-" + std::to_string(week);
+        ui.apply(app::OpenPastedText{copy.dump()});
+    }
+    Interface later({.folder = ui.folder(), .page = "place=learn"});
+    for (int hidden = 1; hidden < kCount; ++hidden)
+        later.choose({"dismiss_homework0", "place_practice", "place_learn"});
+    later.choose({"dismiss_homework0", "continue_dismissed", "continue_homework0"});
+    EXPECT_EQ(screen_as<app::AssignmentScreen>(later).work().assignment().fingerprint, "week-1");
+}
+
 } // namespace
 } // namespace app_tests::practice_helpers
