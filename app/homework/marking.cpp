@@ -200,6 +200,13 @@ HandInChoices Marking::choices_for(std::size_t row) const {
     return choices;
 }
 
+bool Marking::is_chosen(std::size_t row) const {
+    return std::ranges::any_of(choices_for(row), [&](const auto& choice) {
+        const auto stored = choices_.find(choice.first);
+        return choice.first != choice.second && stored != choices_.end() && stored->second == choice.second;
+    });
+}
+
 void Marking::set_choices(HandInChoices choices) {
     choices_ = std::move(choices);
     invalidate();

@@ -35,6 +35,8 @@ class Marking {
     bool replaces_grades() const { return replaces_grades_; }
     // Returns the choices that let this row count instead of the other hand-ins of its student.
     HandInChoices choices_for(std::size_t row) const;
+    // Returns whether the teacher's choice of this row has set another hand-in aside.
+    bool is_chosen(std::size_t row) const;
     const HandInChoices& choices() const { return choices_; }
     void set_choices(HandInChoices choices);
 

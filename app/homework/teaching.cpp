@@ -156,6 +156,13 @@ void Teaching::choose_hand_in(MarkingJob& job, std::size_t row) {
     apply_choices(job);
 }
 
+void Teaching::undo_choice(MarkingJob& job, std::size_t row) {
+    for (const auto& [hand_in, chosen] : job.marking().choices_for(row))
+        file_.choices.erase(hand_in);
+    file_.sync();
+    apply_choices(job);
+}
+
 void Teaching::apply_choices(MarkingJob& job) const {
     if (job.marking().choices() != file_.choices) job.change_marking().set_choices(file_.choices);
 }

@@ -54,6 +54,7 @@ class Teaching {
     void mark_with(MarkingJob& job, const practice::Assignment& assignment);
     // Lets this row count instead of the other hand-ins of its student.
     void choose_hand_in(MarkingJob& job, std::size_t row);
+    void undo_choice(MarkingJob& job, std::size_t row);
     // Gives the job the stored choices. If they are new to it, it compares its hand-ins again.
     void apply_choices(MarkingJob& job) const;
 

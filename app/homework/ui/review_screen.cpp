@@ -16,6 +16,7 @@ namespace app {
 namespace {
 
 struct ChooseHandIn : ScreenAction {}; // Lets the reviewed hand-in count instead of the student's other ones.
+struct UndoChoice : ScreenAction {};
 struct SaveStudentFeedback : ScreenAction {};
 
 const char* outcome_symbol(TaskOutcome outcome) {
@@ -94,6 +95,7 @@ void ReviewScreen::review_current_task() {
 
 void ReviewScreen::enter() {
     workspace().shared.get<Teaching>().make_current(job_);
+    is_chosen_ = job_.marking().is_chosen(row_);
     review_current_task(); // the marks may have changed while another screen was shown
 }
 
@@ -108,6 +110,9 @@ bool ReviewScreen::handle(const Action& action, Actions& consequences) {
         review_current_task();
     } else if (action.is<ChooseHandIn>()) {
         workspace().shared.get<Teaching>().choose_hand_in(job_, row_);
+        consequences.emplace_back(GoBack{});
+    } else if (action.is<UndoChoice>()) {
+        workspace().shared.get<Teaching>().undo_choice(job_, row_);
         consequences.emplace_back(GoBack{});
     } else if (action.is<SaveStudentFeedback>()) {
         const ExportedText page = feedback_page(job_.marking(), student_index(), workspace().language());
@@ -156,6 +161,7 @@ void ReviewScreen::draw_student(const PageContext& context) const {
     }
     if (has_rival_hand_in())
         action_button(context, {.key = "review.choose", .is_primary = true, .begins_row = true}, ChooseHandIn{});
+    if (is_chosen_) action_button(context, {.key = "review.undo_choice", .begins_row = true}, UndoChoice{});
     for (std::size_t task = 0; task < row().tasks.size(); ++task) {
         const TaskOutcome outcome = row().tasks[task].outcome;
         const std::string label =

@@ -45,6 +45,7 @@ class ReviewScreen final : public PageScreen, public Animated {
     std::size_t row_;
     std::size_t task_;
     std::string student_;                       // see MarkRow::identity()
+    bool is_chosen_ = false;                    // see Marking::is_chosen()
     std::map<std::string, TaskReview> reviews_; // by language; empty if the row has no points
     std::optional<ChallengePlayer> run_;
     ChallengePlayback playback_;

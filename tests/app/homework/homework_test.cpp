@@ -141,6 +141,8 @@ TEST(Homework, the_teacher_chooses_which_of_two_hand_ins_counts) {
     EXPECT_EQ(grade(), "0.00");
     ui.choose({"row1_student", "review.choose"});
     EXPECT_EQ(grade(), "20.00");
+    ui.choose({"row1_student", "review.undo_choice"});
+    EXPECT_THAT(totals_of(ui), testing::IsSupersetOf({0, practice::max_points(assignment)}));
 }
 
 TEST(Homework, keeps_its_hand_ins_when_the_editor_changes_title_order_and_points) {
