@@ -276,15 +276,5 @@ TEST(UserFiles, a_lesson_that_was_opened_by_a_relative_path_is_listed_in_any_fol
     EXPECT_THAT(lessons.names(), testing::Contains(file.string()));
 }
 
-TEST(UserFiles, the_discarded_draft_of_a_lesson_can_be_brought_back) {
-    const TempFolder folder;
-    leave_draft_of_lesson(folder);
-    Interface ui({.folder = folder.path(), .page = "place=teach"});
-    ui.choose({"continue_draft0", "discard_draft", "undo_removal"});
-    const app::TeachingFile stored(folder.path() / "state" / "teaching.json");
-    ASSERT_EQ(stored.lessons.size(), 1U);
-    EXPECT_EQ(stored.lessons.begin()->second.title, "Week 2");
-}
-
 } // namespace
 } // namespace app_tests::practice_helpers

@@ -77,11 +77,8 @@ void save_lesson_dialog(const Style& style, const DialogContext& context, Action
     if (!draft.key.empty()) {
         const std::string discard = style.imgui_label("save_lesson.discard", "discard_draft");
         continue_row(style, discard);
-        if (ImGui::Button(discard.c_str())) {
-            const Notice discarded{.key = "save_lesson.discarded",
-                                   .subject = UndoOffer{StoreLessonDraft{{}, draft.title}}};
-            actions.insert(actions.end(), {RemoveLessonDraft{}, ShowDialog{Dialog::None}, ShowNotice{discarded}});
-        }
+        if (ImGui::Button(discard.c_str()))
+            actions.insert(actions.end(), {RemoveLessonDraft{}, ShowDialog{Dialog::None}});
     }
     end_dialog();
 }
