@@ -73,6 +73,8 @@ struct Feature {
     std::optional<sim::World> (*world_of_link)(const Workspace&, std::string_view link) = nullptr;
     FileTypes file_types = {};
     std::vector<Reminder> (*reminders)(const Workspace&, std::string_view place) = nullptr;
+    // Returns whether the feature holds work that it never stores. A browser then asks before it leaves the page.
+    bool (*has_work_in_memory)(const Workspace&) = nullptr;
     // Returns the actions that resume what a crash has interrupted, if anything. It is called at a start without a file
     // or a link.
     Actions (*resume)(const Workspace&) = nullptr;

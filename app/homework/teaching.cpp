@@ -24,6 +24,11 @@ UndoableEditor* Teaching::find_editor(const std::string& fingerprint) {
     return nullptr;
 }
 
+bool Teaching::has_hand_ins() const {
+    return std::ranges::any_of(
+        jobs_, [](const MarkingJob& job) { return job.marking().is_busy() || !job.marking().received().empty(); });
+}
+
 MarkingJob* Teaching::find_job(const std::string& fingerprint) {
     for (MarkingJob& job : jobs_) {
         if (job.is_for(fingerprint)) return &job;

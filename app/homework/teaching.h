@@ -26,6 +26,8 @@ class Teaching {
     UndoableEditor* find_editor(const std::string& fingerprint);
     MarkingJob* find_job(const std::string& fingerprint);
 
+    bool has_hand_ins() const;
+
     // The current editor and job are those that the teacher has used last.
     UndoableEditor& current_editor();
     MarkingJob& current_job() { return jobs_.front(); }

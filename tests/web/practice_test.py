@@ -33,6 +33,18 @@ def a_link_opens_a_challenge_and_dropped_homework_gets_the_marks_of_the_desktop(
     assert page.told().count(": 8.") == 12
 
 
+@test(link="#place=teach&lang=en")
+def the_browser_asks_before_it_leaves_a_page_with_hand_ins(page):
+    may_leave = "return dispatchEvent(new Event('beforeunload', { cancelable: true }))"
+    assert page.ask(may_leave)
+    drop(page, {"class.txt": (STORED / "hand-ins" / "class.txt").read_bytes(), "assignment.json": (STORED / "assignment.json").read_bytes()})
+    page.tells("Student 12")
+    assert not page.ask(may_leave)
+    page.press("e")
+    page.until(lambda: "place=practice" in page.link(), "another screen is shown")
+    assert not page.ask(may_leave)
+
+
 @test(link="#place=practice&lang=en")
 def persistent_storage_is_requested_once_a_student_has_signed_in(page):
     page.ask("window.requests = 0; navigator.storage.persist = async () => ++requests")

@@ -208,6 +208,8 @@ Feature homework_feature() {
                        .from_pasted_text = hand_ins_in_text,
                        .from_lesson = assignment_in_lesson},
         .reminders = homework_reminders,
+        .has_work_in_memory =
+            [](const Workspace& workspace) { return workspace.shared.get<Teaching>().has_hand_ins(); },
         .apply = apply_homework_action,
     };
 }

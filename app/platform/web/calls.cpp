@@ -267,8 +267,13 @@ EMSCRIPTEN_KEEPALIVE const char* raftarium_run_for_reload(Page* page) {
     return run.c_str();
 }
 
-// Returns whether the screen asks the user to save a file, because its work cannot be stored.
+// Returns whether leaving the page would lose work: what a feature never stores, or what the screen asks the user to
+// save because it cannot be stored.
 EMSCRIPTEN_KEEPALIVE bool raftarium_has_unstored_work(Page* page) {
+    const app::Workspace& workspace = page->program().workspace();
+    for (const app::Feature& feature : workspace.features) {
+        if (feature.has_work_in_memory != nullptr && feature.has_work_in_memory(workspace)) return true;
+    }
     const auto warning = app::storage_warning_of(page->program().screen());
     return page->program().storage().is_failing() && warning && warning->save;
 }

@@ -546,7 +546,7 @@ async function start() {
     draw();
     returning = false;
   });
-  // The browser asks before it discards homework that exists only in this page.
+  // The browser asks before it discards answers or hand-ins that exist only in this page.
   addEventListener("beforeunload", (event) => { if (call("has_unstored_work", page)) event.preventDefault(); });
   addEventListener("pagehide", keep_run_for_reload);
   // A browser may discard a hidden tab without any further event, and reload it when the user returns.
