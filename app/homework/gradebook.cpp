@@ -45,7 +45,7 @@ std::string search_key(std::string_view text) {
     std::ranges::replace(plain, ',', ' ');
     std::multiset<std::string> words;
     for (const std::string_view word : file::split_at(plain, ' '))
-        words.insert(folded_name(word));
+        words.insert(practice::name_key(word));
     return raft::join(words, "");
 }
 

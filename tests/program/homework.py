@@ -272,6 +272,10 @@ class Marking(unittest.TestCase):
         self.assertEqual(self.rows("id total", "form.xlsx", "--gradebook", "book.csv"),
                          [("501", 8), ("502", 8), ("503", 8)])
 
+    def test_a_name_with_another_apostrophe_matches_the_gradebook(self):
+        write({"form.csv": f"Name,Answers\nBob O’Neil,{LINE[1]}\n", "book.csv": "Student,ID,Section\nBob O'Neil,501,S\n"})
+        self.assertEqual(self.rows("id total", "form.csv", "--gradebook", "book.csv"), [("501", 8)])
+
     def test_a_chinese_form_keeps_chinese_and_foreign_names(self):
         for names in (["Émilie Lefèvre", "王伟", "Jörg Müller"], ["René Lefèvre", "王伟", "José García"]):
             write({"form.csv": ("Name,Answers\n" + "".join(f"{name},{LINE[1]}\n" for name in names)).encode("gb18030")})

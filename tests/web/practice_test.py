@@ -54,7 +54,8 @@ def persistent_storage_is_requested_once_a_student_has_signed_in(page):
     page.tells("other people")
     page.rests()
     assert page.ask("return requests") == 0
-    page.ask("[...document.querySelectorAll('#mirror button')].find((button) => button.textContent.startsWith('No, only')).click()")
+    page.ask("""[...document.querySelectorAll("#mirror button")]
+        .find((button) => button.textContent.startsWith("No, only")).click()""")
     page.rests()
     assert page.ask("return requests") == 1
 
