@@ -11,7 +11,7 @@ import urllib.parse
 README = pathlib.Path("README.md")
 CATALOGUE = pathlib.Path("docs/lessons.md")
 GUIDES = sorted(pathlib.Path("docs/guides").glob("*.md"))
-PAGES = [README, pathlib.Path("HACKING.md"), pathlib.Path("assets/lessons/README.md"),
+PAGES = [README, pathlib.Path("HACKING.md"), pathlib.Path("CHANGELOG.md"), pathlib.Path("assets/lessons/README.md"),
          pathlib.Path("assets/code/README.md"), *sorted(pathlib.Path("docs").glob("*.md")), *GUIDES]
 # It has the links that a released README or program gives.
 RELEASED_LINKS = pathlib.Path("tests/program/released_links.md")
