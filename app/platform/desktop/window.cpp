@@ -262,12 +262,12 @@ void Window::install_callbacks() {
     glfwSetWindowUserPointer(window_, this);
     glfwSetWindowRefreshCallback(window_, [](GLFWwindow* window) { owner(window).refresh(); });
     glfwSetFramebufferSizeCallback(window_, [](GLFWwindow* window, int, int) { owner(window).refresh(); });
-    glfwSetWindowFocusCallback(window_, [](GLFWwindow* window, int) { owner(window).had_event_ = true; });
+    glfwSetWindowFocusCallback(window_, [](GLFWwindow* window, int) { owner(window).end_composition(); });
     glfwSetCursorPosCallback(window_, [](GLFWwindow* window, double, double) { owner(window).had_event_ = true; });
     glfwSetCursorEnterCallback(window_, [](GLFWwindow* window, int) { owner(window).had_event_ = true; });
-    glfwSetMouseButtonCallback(window_, [](GLFWwindow* window, int, int, int) { owner(window).had_event_ = true; });
+    glfwSetMouseButtonCallback(window_, [](GLFWwindow* window, int, int, int) { owner(window).end_composition(); });
     glfwSetScrollCallback(window_, [](GLFWwindow* window, double, double) { owner(window).had_event_ = true; });
-    glfwSetCharCallback(window_, [](GLFWwindow* window, unsigned) { owner(window).had_event_ = true; });
+    glfwSetCharCallback(window_, [](GLFWwindow* window, unsigned) { owner(window).end_composition(); });
     glfwSetWindowCloseCallback(window_, [](GLFWwindow* window) { owner(window).had_event_ = true; });
     glfwSetDropCallback(window_, [](GLFWwindow* window, int count, const char** paths) {
         owner(window).had_event_ = true;
@@ -280,9 +280,16 @@ void Window::refresh() {
     if (presenter_) presenter_->refresh_window();
 }
 
+void Window::end_composition() {
+    had_event_ = true;
+    composition_.end();
+}
+
 void Window::handle_key(int key, int scancode, int action, int modifiers) {
     had_event_ = true;
     ImGuiIO& io = ImGui::GetIO();
+    if (!io.WantTextInput) composition_.end();
+    if (io.WantTextInput && action != GLFW_RELEASE && composition_.takes_key(key, modifiers, seconds())) return;
     const int ctrl = io.ConfigMacOSXBehaviors ? GLFW_MOD_SUPER : GLFW_MOD_CONTROL;
     if (action == GLFW_PRESS && (modifiers & ~GLFW_MOD_SHIFT) == ctrl) {
         const bool with_shift = (modifiers & GLFW_MOD_SHIFT) != 0;

@@ -12,6 +12,7 @@
 #include <imgui.h>
 
 #include "app/framework/settings_actions.h"
+#include "app/platform/desktop/composition.h"
 #include "app/platform/desktop/presenter.h"
 #include "render/paint/paint.h"
 #include "render/paint/png.h"
@@ -117,6 +118,7 @@ class Window {
     void show(const std::optional<WindowGeometry>& saved);
     void install_callbacks();
     void refresh();
+    void end_composition();
     void handle_key(int key, int scancode, int action, int modifiers);
 
     GLFWwindow* window_;
@@ -125,6 +127,7 @@ class Window {
     double min_frame_time_ = 0;            // seconds between the starts of two frames
     bool wants_vsync_ = false;
     bool had_event_ = true;
+    Composition composition_;
     std::vector<std::string> dropped_files_;
     std::map<int, ImGuiKey> held_shortcut_keys_; // by scancode, because Ctrl or Shift may be released first
     WindowGeometry normal_placement_;            // recorded when the window opens and when it enters full screen
