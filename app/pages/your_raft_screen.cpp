@@ -29,10 +29,7 @@ ScreenLayout YourRaftScreen::draw(const Style& style, const WindowContext& conte
         prose(style, style.text("trace.recipe.about"), style.theme.text);
         const float height = ImGui::CalcTextSize(example_.c_str()).y + ImGui::GetFrameHeight();
         ImGui::InputTextMultiline("###example", &example_, {-FLT_MIN, height}, ImGuiInputTextFlags_ReadOnly);
-        if (AccessibleNode* node = accessible_item()) {
-            node->role = AccessibleNode::Role::Code;
-            node->name = example_;
-        }
+        describe_text_area(example_, style.text("trace.recipe"));
         prose(style, style.text("trace.recipe.more"), style.theme.muted_text);
     });
     return {};

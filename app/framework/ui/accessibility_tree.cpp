@@ -75,15 +75,13 @@ bool AccessibilityTree::handle(const AccessibleRequest& request) {
     const auto node = std::ranges::find(nodes_, request.key, &AccessibleNode::key);
     if (node == nodes_.end() || (node->is_disabled && request.kind != RequestKind::Reveal)) return true;
     const Source& source = sources_[static_cast<std::size_t>(node - nodes_.begin())];
+    const ImRect rect{node->rect.x, node->rect.y, node->rect.right(), node->rect.bottom()};
     // The screen reader has a focus of its own, and the user should not hear of a second one.
-    ImGui::SetNavCursorVisible(false);
+    if (request.kind != RequestKind::Fill || !node->is_being_edited) ImGui::SetNavCursorVisible(false);
     switch (request.kind) {
-        case RequestKind::Reveal: {
-            const render::Rect& rect = node->rect;
-            ImGui::ScrollToRect(source.window, {rect.x, rect.y, rect.right(), rect.bottom()});
-            break;
-        }
+        case RequestKind::Reveal: ImGui::ScrollToRect(source.window, rect); break;
         case RequestKind::Press: {
+            if (node->is_field()) return edit_field(request, source);
             // Like a click, a press closes the menus that do not contain the control. If the control is the button of
             // such a menu, it is not activated, because that would open the menu again.
             const int popup_count = ImGui::GetCurrentContext()->OpenPopupStack.Size;
@@ -96,6 +94,8 @@ bool AccessibilityTree::handle(const AccessibleRequest& request) {
         }
         case RequestKind::Fill:
         case RequestKind::Submit:
+            // Dear ImGui skips a field of several lines that is out of view.
+            if (!source.window->InnerClipRect.Overlaps(rect)) ImGui::ScrollToRect(source.window, rect);
             if (node->is_field()) return edit_field(request, source);
             break;
         case RequestKind::Leave:
@@ -110,27 +110,16 @@ bool AccessibilityTree::handle(const AccessibleRequest& request) {
     return true;
 }
 
-// Sends the text to the field as typed characters, so that the field filters it as it does a user's input.
+// Activates the field, and then does what else the request asks for.
 bool AccessibilityTree::edit_field(const AccessibleRequest& request, const Source& field) {
-    ImGuiIO& io = ImGui::GetIO();
-    ImGuiInputTextState* state = ImGui::GetInputTextState(field.id);
-    if (ImGui::GetActiveID() != field.id || state == nullptr) {
+    if (ImGui::GetActiveID() != field.id) {
         activate_item(field.id, ImGuiActivateFlags_PreferInput);
         return false;
     }
-    if (!io.WantTextInput) return false; // the characters would be taken for commands
+    if (request.kind == RequestKind::Fill) collector_->requested_text = request.text;
     if (request.kind == RequestKind::Submit) {
+        if (!ImGui::GetIO().WantTextInput) return false; // the key would be taken for a command
         tap_key(ImGuiKey_Enter);
-        return true;
-    }
-    state->SelectAll();
-    if (request.text.empty()) tap_key(ImGuiKey_Delete);
-    // ImGuiIO::AddInputCharacter would take a frame for each character.
-    const char* const end = request.text.data() + request.text.size();
-    for (const char* at = request.text.data(); at < end;) {
-        unsigned int character = 0;
-        at += ImTextCharFromUtf8(&character, at, end);
-        io.InputQueueCharacters.push_back(character);
     }
     return true;
 }

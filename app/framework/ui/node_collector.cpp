@@ -201,12 +201,14 @@ std::vector<NodeCollector::Entry> NodeCollector::finish() {
         if (dialog != nullptr) node.area = AccessibleNode::Area::Dialog;
         node.is_in_popup = (window->RootWindow->Flags & ImGuiWindowFlags_Popup) != 0;
         node.is_being_edited = node.is_field() && id == ImGui::GetActiveID();
+        if (entry.is_secret) node.value.clear();
         // The key is a hash of the role, the id, and the number of such nodes so far. A text has no id and uses that of
-        // its window, so it keeps its key when its words change.
+        // its window, so it keeps its key when its words change. A field's key is its id, by which NativeField names
+        // it.
         const ImGuiID kind = ImHashData(&node.role, sizeof node.role, id != 0 ? id : window->ID);
         int& count_of_kind = *counts.GetIntRef(kind);
         ++count_of_kind;
-        node.key = ImHashData(&count_of_kind, sizeof count_of_kind, kind);
+        node.key = node.is_field() && count_of_kind == 1 ? id : ImHashData(&count_of_kind, sizeof count_of_kind, kind);
     }
     mark_options(entries_);
     return std::move(entries_);

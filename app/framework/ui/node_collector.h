@@ -1,5 +1,5 @@
-// Turns the items and texts of one frame into accessible nodes. Only accessibility.cpp and accessibility_tree.cpp use
-// it.
+// Turns the items and texts of one frame into accessible nodes. Other code uses the functions of
+// accessibility.h, except for accessibility_tree.cpp and input_text.cpp.
 #pragma once
 
 #include <vector>
@@ -22,6 +22,7 @@ class NodeCollector : public ItemObserver {
         AccessibilityTree::Source source;
         bool is_pointer_only = false;
         bool is_named_by_text = false; // more text on the control extends its name
+        bool is_secret = false;        // a field whose value must not be passed on
         std::string tooltip = {};
     };
     Entry& add(ImGuiID id, const render::Rect& rect);
@@ -40,6 +41,7 @@ class NodeCollector : public ItemObserver {
     // The item that a screen reader presses or moves in this frame.
     ImGuiID requested_id = 0;
     int requested_steps = 0;
+    std::optional<std::string> requested_text; // replaces the text of the active field
 
   private:
     void on_item(ImGuiID id, const ImRect& box, const ImGuiLastItemData* data) override;

@@ -1,120 +1,109 @@
 #include "app/framework/ui/text_area.h"
 
-#include <imgui.h>
 #include <imgui_stdlib.h>
 
 #include <algorithm>
+#include <cmath>
+#include <utility>
 #include <vector>
 
 #include "app/framework/ui/accessibility.h"
+#include "app/framework/ui/input_text.h"
 #include "render/scene/text_layout.h"
 
 namespace app {
 namespace {
 
-// The field holds this where a line wraps. The tab is invisible there, and tells it from a typed line break.
-constexpr std::string_view kSoftBreak = "\t\n";
-
-struct TextWithCursor {
-    std::string text;
-    std::size_t cursor = 0; // in bytes
-};
-
-// Returns the positions at which new lines begin. Unlike layout_paragraph(), this does not balance the last lines,
-// which would move words while the user types.
-std::vector<std::size_t> wrap_positions(std::string_view text, float max_width) {
-    constexpr char32_t kFirstIdeograph = 0x4E00;
-    constexpr char32_t kLastIdeograph = 0x9FFF;
-    std::vector<std::size_t> positions;
-    std::size_t line_start = 0;
-    std::size_t word_start = 0;
-    float width = 0;
-    float word_width = 0;
-    for (std::size_t at = 0; at < text.size();) {
-        const auto [code, bytes] = render::first_character(text.substr(at));
-        if (code >= kFirstIdeograph && code <= kLastIdeograph) {
-            word_start = at;
-            word_width = 0;
-        }
-        const float advance = code == '\n' ? 0 : ImGui::GetFontBaked()->GetCharAdvance(code);
-        width += advance;
-        word_width += advance;
-        if (code == '\n') {
-            line_start = at + 1;
-            width = 0;
-        } else if (code == ' ') {
-            word_start = at + 1;
-            word_width = 0;
-        } else if (width > max_width && at > line_start) {
-            const bool moves_word = word_start > line_start;
-            line_start = moves_word ? word_start : at;
-            width = moves_word ? word_width : advance;
-            positions.push_back(line_start);
-        }
-        at += bytes;
-    }
-    return positions;
+float width_in_field(std::string_view text) {
+    return ImGui::GetFont()->CalcTextSizeA(ImGui::GetFontSize(), FLT_MAX, 0, text.data(), text.data() + text.size()).x;
 }
 
-// A cursor at a break stays on the upper line, so that Backspace gets past the break.
-TextWithCursor with_soft_breaks(TextWithCursor edited, float max_width) {
-    std::vector<std::size_t> positions = wrap_positions(edited.text, max_width);
-    std::ranges::reverse(positions);
-    for (const std::size_t position : positions) {
-        edited.text.insert(position, kSoftBreak);
-        if (position < edited.cursor) edited.cursor += kSoftBreak.size();
+// Returns views into `text`, at least one.
+std::vector<std::string_view> lines_in_field(std::string_view text, float width) {
+    const auto width_of = [](const render::TextRun& run) { return width_in_field(run.text); };
+    std::vector<std::string_view> lines;
+    for (std::size_t start = 0; start <= text.size();) {
+        const std::string_view paragraph = text.substr(start, text.find('\n', start) - start);
+        const auto pieces = render::layout_paragraph({{paragraph}}, ImGui::GetFontSize(), width, width_of).pieces;
+        for (const render::Paragraph::Piece& piece : pieces)
+            lines.push_back(piece.text);
+        if (pieces.empty()) lines.push_back(paragraph);
+        start += paragraph.size() + 1;
     }
-    return edited;
+    return lines;
 }
 
-// The user may have typed between the two characters of a break, or have deleted its second one, which leaves the
-// cursor just after the first.
-TextWithCursor without_soft_breaks(std::string_view text, std::size_t cursor) {
-    TextWithCursor plain;
-    bool is_in_break = false;
-    for (std::size_t at = 0; at < text.size(); ++at) {
-        if (text[at] == '\t') {
-            is_in_break = at + 1 != cursor || text.substr(at).starts_with(kSoftBreak);
-        } else if (text[at] == '\n' && is_in_break) {
-            is_in_break = false;
-        } else {
-            plain.text += text[at];
-            if (at < cursor) ++plain.cursor;
-        }
+// Returns the position in `text` that is nearest to `point`, which is measured from the corner of the first line.
+int position_in_lines(std::string_view text, const std::vector<std::string_view>& lines, ImVec2 point) {
+    const auto row = static_cast<std::size_t>(std::max(0.0F, point.y / ImGui::GetTextLineHeight()));
+    if (row >= lines.size()) return static_cast<int>(text.size());
+    std::string_view rest = lines[row];
+    while (!rest.empty()) {
+        const std::string_view character = rest.substr(0, render::first_character(rest).bytes);
+        const float width = width_in_field(character);
+        if (point.x < width / 2) break;
+        point.x -= width;
+        rest.remove_prefix(character.size());
     }
-    return plain;
+    return static_cast<int>(rest.data() - text.data());
 }
 
-int rewrap_edited_text(ImGuiInputTextCallbackData* field) {
-    const std::string_view text(field->Buf, static_cast<std::size_t>(field->BufTextLen));
-    const TextWithCursor wrapped = with_soft_breaks(
-        without_soft_breaks(text, static_cast<std::size_t>(field->CursorPos)), *static_cast<float*>(field->UserData));
-    if (wrapped.text == text) return 0;
-    field->DeleteChars(0, field->BufTextLen);
-    field->InsertChars(0, wrapped.text.c_str());
-    field->CursorPos = field->SelectionStart = field->SelectionEnd = static_cast<int>(wrapped.cursor);
-    return 0;
+void draw_wrapped_field(ImVec2 corner, ImVec2 size, const std::vector<std::string_view>& lines) {
+    const ImGuiStyle& style = ImGui::GetStyle();
+    ImGui::RenderFrame(corner, {corner.x + size.x, corner.y + size.y}, ImGui::GetColorU32(ImGuiCol_FrameBg), false,
+                       style.FrameRounding);
+    ImVec2 at{corner.x + style.FramePadding.x, corner.y + style.FramePadding.y};
+    for (const std::string_view line : lines) {
+        ImGui::GetWindowDrawList()->AddText(at, ImGui::GetColorU32(ImGuiCol_Text), line.data(),
+                                            line.data() + line.size());
+        at.y += ImGui::GetTextLineHeight();
+    }
+}
+
+// Dear ImGui has put the cursor where the click would be in lines that do not wrap.
+void correct_clicked_position(ImGuiInputTextState& state, int position) {
+    state.ReloadUserBufAndKeepSelection();
+    state.ReloadSelectionStart = state.ReloadSelectionEnd = position;
+    state.SelectedAllMouseLock = true; // the text moves under the held button, which must not select any of it
 }
 
 } // namespace
 
-std::optional<std::string> wrapping_text_area(const char* id, std::string_view name, const std::string& text) {
-    constexpr std::ptrdiff_t kMinLines = 3;
-    // The margin is for the tab of a break. The field would scroll sideways if the cursor left it.
-    float max_width =
-        ImGui::GetContentRegionAvail().x - 2 * ImGui::GetStyle().FramePadding.x - 1.5F * ImGui::GetFontSize();
-    std::string wrapped = with_soft_breaks({text}, max_width).text;
+std::optional<std::string> text_area(const char* id, std::string_view name, std::string text) {
+    constexpr std::size_t kMinLines = 3;
+    const ImVec2 corner = ImGui::GetCursorScreenPos();
+    const ImVec2 padding = ImGui::GetStyle().FramePadding;
+    const float width = std::floor(ImGui::GetContentRegionAvail().x);
+    const std::string old_text = text;
+    const std::vector<std::string_view> lines = lines_in_field(old_text, width - 2 * padding.x);
     // One spare line keeps the field from scrolling when the next line begins.
-    const std::ptrdiff_t lines = std::max(kMinLines, std::ranges::count(wrapped, '\n') + 2);
-    const ImVec2 size{-FLT_MIN, ImGui::GetFrameHeight() + static_cast<float>(lines - 1) * ImGui::GetTextLineHeight()};
+    const auto rows = static_cast<float>(std::max(kMinLines, lines.size() + 1));
+    const ImVec2 size{width, rows * ImGui::GetTextLineHeight() + 2 * padding.y};
+
+    const ImGuiID field = ImGui::GetID(id);
+    const bool was_active = ImGui::GetActiveID() == field;
+    if (!was_active) {
+        draw_wrapped_field(corner, size, lines);
+        ImGui::PushStyleColor(ImGuiCol_FrameBg, IM_COL32_BLACK_TRANS);
+        ImGui::PushStyleColor(ImGuiCol_Text, IM_COL32_BLACK_TRANS);
+    }
+    ImGuiInputTextState* const state = was_active ? ImGui::GetInputTextState(field) : nullptr;
+    if (state != nullptr && state->WantReloadUserBuf) state->CursorFollow = true; // it shows the corrected position
     ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, 1);
-    const bool is_edited =
-        ImGui::InputTextMultiline(id, &wrapped, size, ImGuiInputTextFlags_CallbackEdit, rewrap_edited_text, &max_width);
-    describe_text_area(text, name);
+    const bool is_edited = ImGui::InputTextMultiline(id, &text, size);
     ImGui::PopStyleVar();
-    // Escape keeps the text, as in text_field().
-    if (!is_edited || ImGui::IsKeyPressed(ImGuiKey_Escape)) return std::nullopt;
-    return without_soft_breaks(wrapped, 0).text;
+    if (!was_active) ImGui::PopStyleColor(2);
+    describe_text_area(text, name);
+    NativeFields* const native = NativeFields::current();
+    if (native != nullptr && !native->fields.empty() && native->fields.back().id == field)
+        native->fields.back().wraps = true;
+
+    if (!was_active && ImGui::GetActiveID() == field && ImGui::IsMouseClicked(ImGuiMouseButton_Left)) {
+        const ImVec2 mouse = ImGui::GetMousePos();
+        const ImVec2 point{mouse.x - corner.x - padding.x, mouse.y - corner.y - padding.y};
+        correct_clicked_position(*ImGui::GetInputTextState(field), position_in_lines(old_text, lines, point));
+    }
+    return is_edited ? std::optional(std::move(text)) : std::nullopt;
 }
 
 } // namespace app

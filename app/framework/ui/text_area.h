@@ -1,4 +1,5 @@
-// A field for several sentences, whose lines wrap. The tested release of Dear ImGui cannot wrap the text of a field.
+// A field for several sentences. Its lines are shown wrapped, except while Dear ImGui edits them, whose tested release
+// cannot wrap. The text itself has only the user's own line breaks.
 #pragma once
 
 #include <optional>
@@ -7,8 +8,8 @@
 
 namespace app {
 
-// Fills the available width, and grows with its text. Returns the new text if the user has changed it. That has only
-// the line breaks that the user has typed, and no tabs. `name` is for screen readers.
-std::optional<std::string> wrapping_text_area(const char* id, std::string_view name, const std::string& text);
+// Fills the available width, and grows with its text. Returns the new text if the user has changed it. `name` is for
+// screen readers.
+std::optional<std::string> text_area(const char* id, std::string_view name, std::string text);
 
 } // namespace app

@@ -1,12 +1,12 @@
 #include "app/homework/ui/assignment_form.h"
 
 #include <imgui.h>
-#include <imgui_stdlib.h>
 
 #include <algorithm>
 #include <cmath>
 
 #include "app/framework/ui/rich_text.h"
+#include "app/framework/ui/text_area.h"
 #include "app/framework/ui/widgets.h"
 #include "app/homework/review.h"
 #include "app/homework/worksheet.h"
@@ -118,17 +118,8 @@ class AssignmentForm {
                 text_field("###title", style_.text("teacher.needs_title"), std::string(draft_.title.in(language))))
             draft_.title = with_text(draft_.title, language, *title);
         section_heading(style_, style_.text("teacher.instructions"));
-        std::string instructions(draft_.instructions.in(language));
-        const auto lines = std::clamp(static_cast<float>(std::ranges::count(instructions, '\n') + 1), 2.0F, 8.0F);
-        ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, 1);
-        const bool is_edited =
-            ImGui::InputTextMultiline("###instructions", &instructions,
-                                      {-FLT_MIN, ImGui::GetFrameHeight() + (lines - 1) * ImGui::GetTextLineHeight()});
-        // Escape keeps the text, as in text_field().
-        if (is_edited && !ImGui::IsKeyPressed(ImGuiKey_Escape))
-            draft_.instructions = with_text(draft_.instructions, language, instructions);
-        describe_text_area(instructions);
-        ImGui::PopStyleVar();
+        if (const auto instructions = text_area("###instructions", {}, std::string(draft_.instructions.in(language))))
+            draft_.instructions = with_text(draft_.instructions, language, *instructions);
         ImGui::AlignTextToFramePadding();
         text_colored(style_.text("teacher.sign_in"), style_.theme.muted_text);
         const AccessibleGroup group(style_.text("teacher.sign_in"));

@@ -96,7 +96,7 @@ void EssayScreen::draw_own_answer(const PageContext& context) const {
     const std::string_view label = context.style.text("essay.hint");
     section_heading(context.style, label);
     practice::Answer changed = answer();
-    if (auto typed = wrapping_text_area(("###essay_" + idea()).c_str(), label, changed.front())) {
+    if (auto typed = text_area(("###essay_" + idea()).c_str(), label, changed.front())) {
         changed.front() = std::move(*typed);
         context.actions.emplace_back(SaveEssay{{}, std::move(changed)});
     }

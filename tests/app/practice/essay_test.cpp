@@ -50,7 +50,6 @@ TEST(Essays, a_long_answer_wraps_and_is_stored_as_typed) {
         return app::practice_state(ui.program().workspace()).progress.find("essays").answers.at("timing").front();
     };
     EXPECT_EQ(stored(), expected + "\nMore");
-    // Backspace gets past every break.
     for (std::size_t presses = 0; presses < expected.size() && !stored().empty(); ++presses)
         ui.key(ImGuiKey_Backspace);
     EXPECT_EQ(stored(), "");
