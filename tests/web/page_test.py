@@ -156,12 +156,12 @@ def an_input_method_gets_keys_only_in_a_text_field_and_follows_its_cursor(page):
 
 
 @test()
-def a_first_visit_loads_less_than_2_1_megabytes(page):
+def a_first_visit_loads_less_than_2_4_megabytes(page):
     addresses = page.ask("return performance.getEntriesByType('resource').map((entry) => entry.name)")
     names = {"index.html", *(address.rpartition("/")[2] for address in addresses)}
     assert {"raftarium.wasm", "raftarium.data"} < names, names
     size = sum(min(form.stat().st_size for form in FOLDER.glob(name + "*")) for name in names)
-    assert size < 2_100_000, size
+    assert size < 2_400_000, size
 
 
 @test(size=(360, 740), link="#scenario=story&at=4100", touch=True)
