@@ -39,7 +39,8 @@ class Firefox:
         self.errors = []
         self.do("session.new", capabilities={})
         self.do("session.subscribe", events=["log.entryAdded"])
-        self.page = self.do("browsingContext.getTree")["contexts"][0]["context"]
+        # In the first tab, the address bar keeps the focus.
+        self.page = self.do("browsingContext.create", type="tab")["context"]
         self.do("browsingContext.setViewport", context=self.page, viewport={"width": size[0], "height": size[1]})
 
     def read_address(self):
@@ -88,6 +89,14 @@ class Firefox:
     def press(self, key):
         self.do("input.performActions", context=self.page, actions=[{"type": "key", "id": "keys", "actions": [
             *({"type": "keyDown", "value": one} for one in key), *({"type": "keyUp", "value": one} for one in reversed(key))]}])
+
+    def type(self, keys):
+        self.do("input.performActions", context=self.page, actions=[{"type": "key", "id": "keys", "actions": [
+            {"type": kind, "value": key} for key in keys for kind in ("keyDown", "keyUp")]}])
+
+    def click(self, x, y):
+        self.do("input.performActions", context=self.page, actions=[{"type": "pointer", "id": "mouse", "actions": [
+            {"type": "pointerMove", "x": x, "y": y}, {"type": "pointerDown", "button": 0}, {"type": "pointerUp", "button": 0}]}])
 
     def get_log(self, _):
         return self.errors

@@ -6,6 +6,7 @@ import time
 
 from selenium import webdriver
 from selenium.webdriver.common.action_chains import ActionChains
+from selenium.webdriver.common.keys import Keys
 
 from firefox import SITE, Firefox
 
@@ -89,6 +90,23 @@ class Page:
                 acts.key_down(one)
             for one in reversed(key):
                 acts.key_up(one)
+            acts.perform()
+
+    def type(self, text):
+        """Types faster than the page can draw."""
+        keys = text.replace("\n", Keys.ENTER)
+        if isinstance(self.browser, Firefox):
+            self.browser.type(keys)
+        else:
+            ActionChains(self.browser).send_keys(keys).perform()
+
+    def mouse_click(self, x, y):
+        """Clicks through the browser's own input, so the click goes to the element that is there."""
+        if isinstance(self.browser, Firefox):
+            self.browser.click(x, y)
+        else:
+            acts = ActionChains(self.browser, duration=0)
+            acts.w3c_actions.pointer_action.move_to_location(x, y).click()
             acts.perform()
 
     def click(self, x, y):

@@ -22,6 +22,7 @@ import lecture_test  # noqa: F401 (marks its tests)
 import one_file_test  # noqa: F401 (marks its tests)
 import practice_test  # noqa: F401 (marks its tests)
 import stage_test  # noqa: F401 (marks its tests)
+import text_test  # noqa: F401 (marks its tests)
 from page import Page
 from promise import TESTS, test
 
@@ -130,7 +131,7 @@ def a_phone_writes_its_words_anew_with_each_letter(page):
     page.settles()
     number = page.stage()["value"]
     page.finger_tap(number)
-    assert page.ask("return document.activeElement.id") == "text", "the keyboard comes with the touch itself"
+    assert page.ask("return document.activeElement.tagName") == "INPUT", "the keyboard comes with the touch itself"
     for written in ("1", "12", "13"):
         page.browser.execute_cdp_cmd("Input.imeSetComposition", {"text": written, "selectionStart": 2, "selectionEnd": 2})
     page.browser.execute_cdp_cmd("Input.insertText", {"text": "13"})
@@ -139,20 +140,23 @@ def a_phone_writes_its_words_anew_with_each_letter(page):
 
 
 @test(link="#scenario=story&at=300")
-def an_input_method_gets_keys_only_in_a_text_field_and_follows_its_cursor(page):
-    def cursor():
+def an_input_method_gets_keys_only_in_a_text_field_and_corrects_only_its_own_letters(page):
+    def text():
         page.settles()
         page.settles()
-        return page.ask("return document.activeElement === field && [field.offsetLeft, field.offsetTop]")
+        return page.ask("return document.activeElement.matches('input.is-shown') ? document.activeElement.field.text : null")
 
-    assert not cursor()
+    assert text() is None
     page.press(Keys.CONTROL + "k")
-    x, y = cursor()
-    assert x > 100 and y > 20, (x, y)
+    assert text() == ""
     page.browser.execute_cdp_cmd("Input.insertText", {"text": "选举"})
-    assert cursor()[0] > x + 20
+    for pinyin in ("c", "cj", "c", "chao shi"):
+        page.browser.execute_cdp_cmd("Input.imeSetComposition", {"text": pinyin, "selectionStart": len(pinyin), "selectionEnd": len(pinyin)})
+        page.settles()
+    page.browser.execute_cdp_cmd("Input.insertText", {"text": "超时"})
+    assert text() == "选举超时"
     page.press(Keys.ESCAPE)
-    assert not cursor()
+    assert text() is None
 
 
 @test()

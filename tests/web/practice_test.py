@@ -49,7 +49,7 @@ def the_browser_asks_before_it_leaves_a_page_with_hand_ins(page):
 def persistent_storage_is_requested_once_a_student_has_signed_in(page):
     page.ask("window.requests = 0; navigator.storage.persist = async () => ++requests")
     drop(page, {"homework.json": (STORED / "assignment.json").read_bytes()})
-    page.until(lambda: page.ask("return document.activeElement === field"), "the page asks for a name")
+    page.until(lambda: page.ask("return document.activeElement.matches('input')"), "the page asks for a name")
     page.press("7", Keys.ENTER)
     page.tells("other people")
     page.rests()

@@ -11,6 +11,7 @@
 #include <nlohmann/json.hpp>
 
 #include "app/platform/web/browser_input.h"
+#include "app/platform/web/fields.h"
 #include "app/platform/web/page.h"
 #include "app/platform/web/script.h"
 #include "app/play/ui/run_screen.h"
@@ -187,9 +188,15 @@ EMSCRIPTEN_KEEPALIVE void raftarium_text(Page* page, const char* text) {
     page->wake();
 }
 
-// Called when a screen reader acts on an element of mirror.js. `kind` is an AccessibleRequest::Kind.
+// Called when the user acts on an element of mirror.js. `kind` is an AccessibleRequest::Kind.
 EMSCRIPTEN_KEEPALIVE void raftarium_request(Page* page, int kind, ImGuiID key, const char* text) {
     page->program().accessibility().request({static_cast<app::AccessibleRequest::Kind>(kind), key, text});
+    page->wake();
+}
+
+// Called when the caret of the active field is out of view. It is between `top` and `bottom`.
+EMSCRIPTEN_KEEPALIVE void raftarium_reveal(Page* page, float x, float top, float bottom) {
+    app::reveal_in_active_field({x, top, x, bottom});
     page->wake();
 }
 

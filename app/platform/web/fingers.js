@@ -3,7 +3,7 @@
 
 // One finger acts as a mouse whose button is pressed only when the gesture is clear: a short touch clicks, a movement
 // drags or scrolls a list, a long touch opens the context menu. Two fingers act as the wheel: moving them apart or
-// together, or both in one direction.
+// together, or both in one direction. On a text field, a short or a long touch is the browser's.
 function listen_to_fingers() {
   const kRest = 500, kStill = 10;
   const away = [-1e9, -1e9];
@@ -13,8 +13,7 @@ function listen_to_fingers() {
   if (in_frame) {
     canvas.style.touchAction = "pan-y";
     canvas.addEventListener("touchstart", (event) => {
-      const [{ clientX, clientY }] = event.touches, box = canvas.getBoundingClientRect();
-      const at = place({ offsetX: clientX - box.left, offsetY: clientY - box.top });
+      const at = place(event.touches[0]);
       if (event.cancelable && !(event.touches.length === 1 && belongs_to_page(at))) event.preventDefault();
     }, { passive: false });
   }
@@ -46,10 +45,10 @@ function listen_to_fingers() {
   };
   const finger = (handler) => (event) => {
     if (event.pointerType !== "touch") return;
-    event.preventDefault();
+    if (event.target === canvas) event.preventDefault();
     handler(event);
   };
-  canvas.addEventListener("pointerdown", finger((event) => {
+  listen_to_pointer("pointerdown", finger((event) => {
     fingers.set(event.pointerId, place(event));
     forget();
     if (fingers.size === 2) ({ distance, middle } = both());
@@ -57,6 +56,7 @@ function listen_to_fingers() {
     const touch = began = place(event);
     touched = event.timeStamp;
     rested = false;
+    if (event.target !== canvas) return;
     const rest = () => {
       if (began !== touch || pressed || scrolls) return;
       in_menu = call("menu_open", page);
@@ -68,7 +68,7 @@ function listen_to_fingers() {
     // On a busy phone, the end of a short touch may still wait when this time is over. A frame later it has come.
     resting = setTimeout(() => requestAnimationFrame(() => setTimeout(rest)), kRest);
   }));
-  canvas.addEventListener("pointermove", finger((event) => {
+  listen_to_pointer("pointermove", finger((event) => {
     if (!fingers.has(event.pointerId)) return;
     const now = place(event), before = fingers.get(event.pointerId);
     fingers.set(event.pointerId, now);
@@ -98,7 +98,7 @@ function listen_to_fingers() {
       began = place(event);
       rested = false;
     }
-    if (began && !pressed && !scrolls && event.type === "pointerup") {
+    if (began && !pressed && !scrolls && event.type === "pointerup" && event.target === canvas) {
       press(0, began);
       pressed = true;
     }
@@ -109,6 +109,6 @@ function listen_to_fingers() {
     const explains = () => rested && (in_menu || !call("menu_open", page));
     if (fingers.size === 0) setTimeout(() => fingers.size || explains() || send_event("pointer", ...away, 1), 80);
   });
-  canvas.addEventListener("pointerup", up);
-  canvas.addEventListener("pointercancel", up);
+  listen_to_pointer("pointerup", up);
+  listen_to_pointer("pointercancel", up);
 }

@@ -1,6 +1,7 @@
 // The program's controls and texts as elements for screen readers. They are invisible, lie over what the canvas shows,
-// and let the mouse and fingers through. mirror.cpp says what has changed.
-/* global canvas, send_event */
+// and let the mouse and fingers through. mirror.cpp says what has changed. Text fields are the exception: everybody types
+// into their elements, and fields.js gives them their place and their text.
+/* global canvas, fields, send_event */
 "use strict";
 
 self.mirror = (() => {
@@ -19,7 +20,8 @@ self.mirror = (() => {
   let key_before_dialog = null;
 
   const request = (kind, element, text = "") => send_event("request", requests.indexOf(kind), element.key, text);
-  const has_focus = () => root.contains(document.activeElement);
+  // A field that the user has reached on the canvas counts as a part of that, and the program moves the focus from there.
+  const has_focus = () => root.contains(document.activeElement) && !document.activeElement.matches(".follows-program");
   const is_field = (element) => element.matches("textarea, input[type=text]");
   const is_slider = (element) => element.type === "range";
   const has_role = (element, role) => element.getAttribute("role") === role;
@@ -41,6 +43,7 @@ self.mirror = (() => {
     const element = Object.assign(document.createElement(tag), { key, is_control: kind >= kFirstControl, tabIndex: -1 });
     if (tag === "input") element.type = role ? "range" : "text";
     else set_attribute(element, "role", role);
+    if (is_field(element)) fields.connect(element);
     // With one listener on the root, Orca would call every text "clickable".
     if (element.is_control && !element.matches("input, textarea")) element.addEventListener("click", () => request("press", element));
     elements.set(key, element);
@@ -67,13 +70,12 @@ self.mirror = (() => {
     };
     for (const [attribute, state] of Object.entries(attributes)) set_attribute(element, "aria-" + attribute, state);
     if (is_slider(element)) element.value = element.percent = percent;
-    // A field in which the user is typing keeps its value, because the program may not have the latest letters yet.
-    if (is_field(element) && !(is_edited && element === document.activeElement) && element.value !== value) element.value = value;
     const opens_popup = is_in_popup && !element.isConnected && !document.activeElement.is_in_popup;
     // A list opens at its selected option, or else at its first one.
     const opens_list = role === "option" && !groups.has(group) && (is_on || !wants_focus);
     if ((opens_popup && !wants_focus) || opens_list || (is_edited && !element.is_edited)) wants_focus = element;
     Object.assign(element, { area: areas[area], group, group_name, is_edited, is_in_popup });
+    if (is_field(element)) return;
     const [left, top, width, height] = rect.map((length) => length / (devicePixelRatio || 1) + "px");
     Object.assign(element.style, { left, top, width, height });
   }
@@ -166,13 +168,14 @@ self.mirror = (() => {
   // Handles the keys that operate the focused element, and stops them from reaching the program. Any other key passes
   // through, so the program's shortcuts work as they do on the canvas.
   function on_key(event) {
+    if (!has_focus()) return;
     const { target, key } = event;
     const presses = target.is_control && !is_field(target) && (key === "Enter" || key === " ");
-    const submits = target.type === "text" && key === "Enter" && !event.isComposing;
-    const edits = is_field(target) ? key !== "Escape" : is_slider(target) && key.startsWith("Arrow");
+    const submits = target.type === "text" && key === "Enter";
+    const edits = is_slider(target) && key.startsWith("Arrow");
     const moves = key.startsWith("Arrow") && target.matches("[role=combobox], [role=option], [role=radio]");
     if (key === "F6") canvas.focus(); // it moves the program's own focus
-    if (key === "F6" || !(key === "Tab" || presses || edits || moves)) return;
+    if (key === "F6" || !(key === "Tab" || presses || submits || edits || moves)) return;
     event.stopPropagation();
     if (key === "Tab" || presses || submits || moves) event.preventDefault();
     if (key === "Tab") move_focus(target, event.shiftKey);
@@ -183,7 +186,7 @@ self.mirror = (() => {
 
   // A slider moves by one of the program's steps, wherever the browser has put it.
   function on_input({ target }) {
-    if (is_field(target)) return request("fill", target, target.value);
+    if (!is_slider(target)) return;
     request(target.valueAsNumber > target.percent ? "increase" : "decrease", target);
     target.value = target.percent;
   }
@@ -200,13 +203,10 @@ self.mirror = (() => {
   }
 
   // An update can move the focus during a frame of the program, so requests caused by the focus wait until it has ended.
-  const later = (kind, element) => queueMicrotask(() => request(kind, element));
-  root.addEventListener("focusin", ({ target }) => later("reveal", target));
-  root.addEventListener("focusout", ({ target }) => is_field(target) && later("leave", target));
+  root.addEventListener("focusin", ({ target }) => has_focus() && queueMicrotask(() => request("reveal", target)));
   root.addEventListener("input", on_input);
   root.addEventListener("keydown", on_key);
-  root.addEventListener("paste", (event) => is_field(event.target) && event.stopPropagation());
   // A description of the canvas could not replace this key: Orca either gets an outdated one, or speaks each change in full.
   addEventListener("keydown", ({ key }) => key === "F2" && speak(whole.textContent), { capture: true });
-  return { set, arrange, has_focus, announce };
+  return { set, arrange, has_focus, announce, request, element_of: (key) => elements.get(key) };
 })();

@@ -9,6 +9,7 @@
 #include "app/platform/pixels.h"
 #include "app/platform/web/browser_film_writer.h"
 #include "app/platform/web/browser_glyphs.h"
+#include "app/platform/web/fields.h"
 #include "app/platform/web/script.h"
 #include "app/play/ui/run_screen.h"
 #include "raft/core/reflection.h"
@@ -20,7 +21,6 @@ namespace {
 constexpr int kFramesToSettle = 6;
 // The longest sleep, in seconds. Even if nothing moves, the page draws occasionally.
 constexpr double kMaxSleep = 60;
-constexpr double kTextCursorBlink = 0.2;
 // The maximum number of frames that are computed without painting while input is pending.
 constexpr int kMaxUnpaintedFrames = 8;
 // While the picture moves, the elements for screen readers follow it at this interval, in seconds.
@@ -71,7 +71,6 @@ Page::Page(Startup startup) : program_(std::move(startup)) {
     reload_fonts();
     renderer_ = std::make_unique<Renderer>(preferred_redraw());
     script::connect_clipboard();
-    script::connect_input_method();
     wake();
 }
 
@@ -88,6 +87,7 @@ void Page::reload_fonts() {
     ImGui::GetIO().Fonts->Clear();
     fonts_ = load_fonts();
     add_browser_glyphs(fonts_);
+    share_fonts_with_fields();
     wake();
 }
 
@@ -100,8 +100,8 @@ void Page::on_context_restored() {
 // address.
 void Page::update_page() {
     mirror_.update(program_.accessibility());
-    script::update_page(ImGui::GetMouseCursor(), ImGui::GetIO().WantTextInput, program_.window_title(),
-                        program_.settings().language);
+    script::update_page(ImGui::GetMouseCursor(), program_.window_title(), program_.settings().language);
+    show_fields(fields_, fonts_, !program_.has_pending_input());
     const std::optional<Notice>& notice = program_.overlays().notice;
     ScreenReaderText text{program_.screen_reader_text(), notice ? text_of(*notice, program_.catalog()) : std::string()};
     if (text != screen_reader_text_) script::announce(text.status, text.notice);
@@ -165,6 +165,18 @@ void Page::announce_focus() {
     focus_ = std::move(current);
 }
 
+void Page::run_program(double run_seconds) {
+    NativeFields native;
+    program_.frame(run_seconds);
+    // The element of a field comes from the accessibility tree, and must be there before the user types.
+    const auto state_of = [](const NativeField& field) { return std::pair(field.id, field.is_active); };
+    if (!std::ranges::equal(native.fields, fields_, {}, state_of, state_of)) {
+        program_.accessibility().refresh();
+        wake();
+    }
+    fields_ = std::move(native.fields);
+}
+
 void Page::do_window_actions() {
     for (const WindowAction& action : program_.take_window_actions()) {
         std::visit(raft::Overloaded{[](ToggleFullScreen) { script::toggle_full_screen(); }, [](Quit) {},
@@ -187,7 +199,7 @@ void Page::draw(double since_last, double run_seconds, int width, int height, fl
         ImGui::GetStyle().TouchExtraPadding = {padding, padding};
         io.MouseDoubleClickMaxDist = touched ? 20 * scale : 6;
         ImGui::NewFrame();
-        program_.frame(run_seconds);
+        run_program(run_seconds);
         do_window_actions();
         if (!program_.has_pending_input() || unpainted == kMaxUnpaintedFrames) break;
         renderer_->skip_frame();
@@ -209,9 +221,8 @@ double Page::frame(double now, int width, int height, float scale) {
         if (program_.idle(elapsed)) wake();
         elapsed = 0;
     }
-    const bool typing = ImGui::GetIO().WantTextInput;
     if (program_.seconds_until_change() <= 0 || program_.has_pending_input()) wake();
-    if (frames_left_ > 0 || typing) {
+    if (frames_left_ > 0) {
         const bool is_last_before_rest = frames_left_ == 1;
         if (is_last_before_rest || now - last_refresh_time_ >= kMirrorInterval) {
             program_.accessibility().refresh();
@@ -226,7 +237,7 @@ double Page::frame(double now, int width, int height, float scale) {
     const bool continues = frames_left_ > 0 || program_.has_pending_input();
     const double idle_seconds = continues ? 0 : std::min(program_.seconds_until_change(), kMaxSleep);
     was_idle_ = idle_seconds > 0;
-    return typing ? std::min(idle_seconds, kTextCursorBlink) : idle_seconds;
+    return idle_seconds;
 }
 
 } // namespace app

@@ -6,8 +6,10 @@
 #include <optional>
 #include <string>
 #include <variant>
+#include <vector>
 
 #include "app/framework/startup_request.h"
+#include "app/framework/ui/input_text.h"
 #include "app/platform/renderer.h"
 #include "app/platform/web/mirror.h"
 #include "app/program/program.h"
@@ -47,6 +49,7 @@ class Page {
     // `since_last` is the time since the last frame, in seconds; `run_seconds` is the part of it by which the run
     // advances.
     void draw(double since_last, double run_seconds, int width, int height, float scale);
+    void run_program(double run_seconds);
     void do_window_actions();
     void update_page();
     void announce_focus();
@@ -79,8 +82,9 @@ class Page {
     };
     Focus focus_;
     Mirror mirror_;
-    double last_refresh_time_ = 0; // of the accessibility tree
-    bool awaits_answer_ = false;   // a question was asked in the last frame, and its answer is not computed yet
+    std::vector<NativeField> fields_; // of the last frame
+    double last_refresh_time_ = 0;    // of the accessibility tree
+    bool awaits_answer_ = false;      // a question was asked in the last frame, and its answer is not computed yet
     struct Location {
         std::string parameters;
         int visit = 0;

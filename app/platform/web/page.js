@@ -2,7 +2,6 @@
 "use strict";
 
 const canvas = document.getElementById("stage");
-const field = document.getElementById("text"); // receives text from a phone's keyboard and from input methods
 const by_finger = matchMedia("(pointer: coarse)"); // is the device mainly used by touch?
 let raftarium, page, frame_request = 0, frame_timer = 0, lost = false, returning = false;
 const in_frame = window !== window.top;
@@ -250,17 +249,13 @@ const services = {
   save,
   films,
   mirror,
+  fields,
   hasReadingPages: () => !is_single_file,
   probeEncoders: () => films.probe(() => send_event("redraw")),
   fetchBlankPage: () => setTimeout(fetch_blank_page), // not during a frame of the program
   persist: () => storage.persist(),
   // The event of a loss during a frame comes only after that frame.
   contextLosses: () => context_losses + Number(!lost && raftarium.GL.currentContext.GLctx.isContextLost()),
-  // Moves the hidden text field, where an input method shows its candidates. On a phone it stays, or the page would scroll.
-  placeTextCursor(x, y, height) {
-    const pixels = (length) => (by_finger.matches ? "" : length / (devicePixelRatio || 1) + "px");
-    Object.assign(field.style, { left: pixels(x), top: pixels(y), height: pixels(height) });
-  },
   unpacked: new Map(), // unpacked runs of links that the program will read next, by their packed form
   decode(bytes, code_page) {
     const label = { 932: "shift_jis", 936: "gbk", 950: "big5", 54936: "gb18030" }[code_page] ?? "windows-" + code_page;
@@ -308,27 +303,29 @@ const services = {
   fullScreen: () => (document.fullscreenElement ? document.exitFullscreen() : document.documentElement.requestFullscreen?.().catch(() => {})),
   openAddress: (address) => window.open(address, "_blank", "noopener"),
   ask: (opens, path) => setTimeout(opens ? choose : download, 0, path), // not during a frame of the program
-  show: (cursor, writes, title, language) => {
+  show: (cursor, title, language) => {
     const style = cursors[cursor] || "none";
     if (canvas.style.cursor !== style) canvas.style.cursor = style;
     if (document.title !== title) document.title = title;
     if (document.documentElement.lang !== language) document.documentElement.lang = language;
     load_fonts_for(language);
-    const to = writes ? field : canvas;
-    // A screen reader keeps its place among the mirrored elements.
-    if (!left && document.activeElement !== to && document.hasFocus() && !mirror.has_focus()) to.focus({ preventScroll: true });
   },
 };
 
 // --- input ----------------------------------------------------------------------------------------------------------
 
-const place = (event) => [event.offsetX * (devicePixelRatio || 1), event.offsetY * (devicePixelRatio || 1)];
+const place = (event) => [event.clientX, event.clientY - canvas.offsetTop].map((length) => length * (devicePixelRatio || 1));
+// The elements of text fields lie over the canvas, and the program follows the pointer there too.
+function listen_to_pointer(type, listener, options) {
+  for (const surface of [canvas, document.getElementById("mirror")]) surface.addEventListener(type, listener, options);
+}
 
 function listen_to_mouse() {
   // A browser reports only the first button that is pressed and the last one that is released. The buttons that are
   // held are in every event.
   let held = 0;
   const follow_buttons = (event) => {
+    if (event.target !== canvas && event.buttons > 1) return; // a text field has the browser's own menu
     for (const button of [0, 1, 2]) {
       const bit = 1 << button;
       if ((event.buttons ^ held) & bit) send_event("button", button, event.buttons & bit ? 1 : 0);
@@ -336,20 +333,20 @@ function listen_to_mouse() {
     held = event.buttons;
   };
   const mouse = (handler) => (event) => { if (event.pointerType !== "touch") handler(event); };
-  canvas.addEventListener("pointermove", mouse((event) => {
+  listen_to_pointer("pointermove", mouse((event) => {
     send_event("pointer", ...place(event), 0);
     follow_buttons(event);
   }));
-  canvas.addEventListener("pointerleave", mouse(() => send_event("pointer", -1e9, -1e9, 0)));
-  canvas.addEventListener("pointerdown", mouse((event) => {
-    canvas.setPointerCapture(event.pointerId);
+  listen_to_pointer("pointerleave", mouse(() => send_event("pointer", -1e9, -1e9, 0)));
+  listen_to_pointer("pointerdown", mouse((event) => {
+    if (event.target === canvas) canvas.setPointerCapture(event.pointerId);
     send_event("pointer", ...place(event), 0);
     follow_buttons(event);
   }));
-  canvas.addEventListener("pointerup", mouse(follow_buttons));
-  canvas.addEventListener("pointercancel", mouse(follow_buttons));
+  listen_to_pointer("pointerup", mouse(follow_buttons));
+  listen_to_pointer("pointercancel", mouse(follow_buttons));
   canvas.addEventListener("contextmenu", (event) => event.preventDefault());
-  canvas.addEventListener("wheel", (event) => {
+  listen_to_pointer("wheel", (event) => {
     if (left) return;
     if (event.ctrlKey && !event.deltaMode && !Number.isInteger(event.deltaY)) event.preventDefault(); // a pinch on a touchpad arrives as a wheel event with Ctrl
     else if (event.ctrlKey) return; // the browser's own zoom
@@ -378,8 +375,7 @@ function listen_to_keys() {
     if (!page || event.target.closest("dialog") || event.isComposing || event.keyCode === 229 || !ours(event) || event.altKey || is_for_browser) return;
     if (code_of(event) === "KeyV" && (event.ctrlKey || event.metaKey)) return; // the text arrives with the paste event
     if (in_frame && event.key === "Tab" && !call("uses_tab", page)) return void (left = true); // on to the surrounding page
-    const writes = document.activeElement === field && event.key.length === 1 && !event.ctrlKey && !event.metaKey;
-    if (!writes) event.preventDefault();
+    event.preventDefault();
     const closes = event.code === "Escape" && call("closes", page);
     send_event("key", code_of(event), 1, modifiers(event));
     if (event.code === "Escape" && in_frame && !closes) {
@@ -388,7 +384,8 @@ function listen_to_keys() {
     }
     // macOS sends no keyup while Command is held
     if (event.metaKey && !is_modifier(event)) send_event("key", code_of(event), 0, modifiers(event));
-    if (!writes && event.key.length === 1 && !event.ctrlKey && !event.metaKey) send_event("text", event.key);
+    if (event.key.length === 1 && !event.ctrlKey && !event.metaKey) send_event("text", event.key);
+    fields.after_command(event);
   });
   addEventListener("keyup", (event) => send_event("key", code_of(event), 0, modifiers(event)));
   addEventListener("paste", async (event) => {
@@ -401,26 +398,6 @@ function listen_to_keys() {
   for (const comes of ["pointerdown", "focus"]) canvas.addEventListener(comes, () => { left = false; });
   document.getElementById("mirror").addEventListener("focusin", () => { left = false; });
   addEventListener("blur", () => send_event("focus", 0));
-}
-
-// Passes on what changes in the text field. A phone replaces a whole word with each letter, and reports a deletion only
-// if there is text to delete, so the field always contains a space.
-function listen_to_writing() {
-  const nothing = " ";
-  let before = nothing;
-  const send_changes = (is_composing) => {
-    const old = [...before], now = [...field.value];
-    let same = 0;
-    while (same < now.length && now[same] === old[same]) ++same;
-    for (let i = same; i < old.length; ++i) for (const down of [1, 0]) send_event("key", "Backspace", down, 0);
-    if (same < now.length) send_event("text", now.slice(same).join(""));
-    if (!is_composing) field.value = nothing;
-    before = field.value;
-  };
-  field.value = nothing;
-  // An input method for Chinese first shows the pronunciation.
-  field.addEventListener("input", (event) => { if (!event.isComposing || by_finger.matches) send_changes(event.isComposing); });
-  field.addEventListener("compositionend", () => send_changes(false));
 }
 
 function listen_to_files() {
@@ -531,7 +508,6 @@ async function start() {
   by_finger.onchange();
   listen_to_fingers();
   listen_to_keys();
-  listen_to_writing();
   listen_to_files();
   addEventListener("popstate", async () => {
     if (!history.state) visits.length = position + 1;
@@ -554,8 +530,12 @@ async function start() {
   early.splice(0).forEach(follow);
   if (in_frame) window.parent.postMessage({ raftarium: "ready" }, "*");
   new ResizeObserver(wake).observe(canvas);
-  // A phone's keyboard covers the lower part of the page without resizing it.
-  visualViewport?.addEventListener("resize", () => { if (visualViewport.scale === 1) canvas.style.height = visualViewport.height + "px"; });
+  // A phone's keyboard covers the lower part of the page without resizing it, and the phone may move the page up.
+  for (const type of ["resize", "scroll"]) visualViewport?.addEventListener(type, () => {
+    if (visualViewport.scale !== 1) return;
+    canvas.style.height = visualViewport.height + "px";
+    document.body.style.setProperty("--visible-top", visualViewport.offsetTop + "px");
+  });
   addEventListener("visibilitychange", () => (document.hidden ? keep_screen_awake() : wake()));
   for (const type of ["keydown", "pointerup"]) addEventListener(type, retry_wake_lock, { capture: true });
   // Dear ImGui learns the sizes of its windows in the first frames. Show the canvas only once the layout is stable.

@@ -13,8 +13,6 @@
 // Module.page is the object `services` of page.js, set before the program starts. NOLINTBEGIN: this is JavaScript.
 EM_JS(void, raftarium_copy, (const char* text), { Module.page.copy(UTF8ToString(text)); });
 EM_JS(void, raftarium_read_clipboard, (), { Module.page.openCopied(); });
-EM_JS(void, raftarium_place_text_cursor, (float x, float y, float height),
-      { Module.page.placeTextCursor(x, y, height); });
 EM_JS(void, raftarium_fetch_blank_page, (), { Module.page.fetchBlankPage(); });
 EM_JS(void, raftarium_persist, (), { Module.page.persist(); });
 EM_JS(int, raftarium_context_losses, (), { return Module.page.contextLosses(); });
@@ -44,8 +42,8 @@ EM_JS(void, raftarium_announce, (const char* status, const char* notice),
 EM_JS(void, raftarium_announce_focus, (const char* text), { Module.page.announceFocus(UTF8ToString(text)); });
 EM_JS(void, raftarium_set_location, (const char* parameters, int visit),
       { Module.page.setLocation(UTF8ToString(parameters), visit); });
-EM_JS(void, raftarium_show, (int cursor, bool writes, const char* title, const char* language),
-      { Module.page.show(cursor, writes, UTF8ToString(title), UTF8ToString(language)); });
+EM_JS(void, raftarium_show, (int cursor, const char* title, const char* language),
+      { Module.page.show(cursor, UTF8ToString(title), UTF8ToString(language)); });
 // NOLINTEND
 
 namespace app::script {
@@ -87,12 +85,6 @@ void connect_clipboard() {
     platform.Platform_GetClipboardTextFn = [](ImGuiContext* context) -> const char* {
         has_pasted_text = false;
         return context->ClipboardHandlerData.empty() ? "" : context->ClipboardHandlerData.Data;
-    };
-}
-
-void connect_input_method() {
-    ImGui::GetPlatformIO().Platform_SetImeDataFn = [](ImGuiContext*, ImGuiViewport*, ImGuiPlatformImeData* data) {
-        if (data->WantVisible) raftarium_place_text_cursor(data->InputPos.x, data->InputPos.y, data->InputLineHeight);
     };
 }
 
@@ -157,8 +149,8 @@ void set_location(const std::string& parameters, int visit) {
     raftarium_set_location(parameters.c_str(), visit);
 }
 
-void update_page(int cursor, bool typing, const std::string& title, const std::string& language) {
-    raftarium_show(cursor, typing, title.c_str(), language.c_str());
+void update_page(int cursor, const std::string& title, const std::string& language) {
+    raftarium_show(cursor, title.c_str(), language.c_str());
 }
 
 } // namespace app::script

@@ -17,8 +17,6 @@ void set_pasted_text(std::string_view text);
 // Starts reading the browser's clipboard asynchronously; the page then calls raftarium_open_copied. Returns false if
 // pasted text is already available.
 bool open_copied();
-// Lets an input method show its candidates at Dear ImGui's text cursor.
-void connect_input_method();
 // Asks the browser not to delete the page's stored files. It may refuse.
 void request_persistent_storage();
 // Notices if the browser takes the WebGL context away. Pictures that are painted with its framebuffers are then black,
@@ -58,8 +56,8 @@ void announce_focus(const std::string& text);
 // Puts a screen, or the position in a lesson, into the page's address, so that the browser's Back button returns to it.
 void set_location(const std::string& parameters, int visit);
 
-// Call after each frame. `cursor` is an ImGuiMouseCursor, `typing` says whether a text field is active, `title` is the
-// page's title, and `language` is a language code.
-void update_page(int cursor, bool typing, const std::string& title, const std::string& language);
+// Call after each frame. `cursor` is an ImGuiMouseCursor, `title` is the page's title, and `language` is a language
+// code.
+void update_page(int cursor, const std::string& title, const std::string& language);
 
 } // namespace app::script
