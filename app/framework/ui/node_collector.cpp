@@ -126,12 +126,14 @@ NodeCollector::Entry* NodeCollector::find(ImGuiID id) {
 }
 
 void NodeCollector::on_item(ImGuiID id, const ImRect& box, const ImGuiLastItemData* data) {
-    // A field of several lines is reported again as a child window.
     if (data == nullptr || (!entries_.empty() && entries_.back().source.id == id)) return;
+    // A field of several lines is reported again as a child window, after its scroll bar if it has one.
+    const bool is_field = (data->ItemFlags & ImGuiItemFlags_Inputable) != 0;
+    if (is_field && find(id) != nullptr) return;
     Entry& entry = add(id, {box.Min.x, box.Min.y, box.GetWidth(), box.GetHeight()});
     entry.is_pointer_only = (data->ItemFlags & ImGuiItemFlags_NoNav) != 0;
     entry.node.is_disabled = (data->ItemFlags & ImGuiItemFlags_Disabled) != 0;
-    if ((data->ItemFlags & ImGuiItemFlags_Inputable) != 0) entry.node.role = AccessibleRole::TextField;
+    if (is_field) entry.node.role = AccessibleRole::TextField;
 }
 
 void NodeCollector::on_label(ImGuiID id, std::string_view label, ImGuiItemStatusFlags status) {
@@ -208,7 +210,7 @@ std::vector<NodeCollector::Entry> NodeCollector::finish() {
         const ImGuiID kind = ImHashData(&node.role, sizeof node.role, id != 0 ? id : window->ID);
         int& count_of_kind = *counts.GetIntRef(kind);
         ++count_of_kind;
-        node.key = node.is_field() && count_of_kind == 1 ? id : ImHashData(&count_of_kind, sizeof count_of_kind, kind);
+        node.key = node.is_field() ? id : ImHashData(&count_of_kind, sizeof count_of_kind, kind);
     }
     mark_options(entries_);
     return std::move(entries_);
