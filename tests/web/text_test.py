@@ -112,6 +112,30 @@ def a_wrapped_text_survives_cutting_pasting_and_undoing(page):
     assert page.ask("const { scrollWidth, clientWidth } = document.activeElement; return scrollWidth <= clientWidth")
 
 
+@test(link=ESSAY)
+def typing_goes_on_after_a_paste_that_is_longer_than_the_window_and_the_wheel_scrolls_over_it(page):
+    def scroll_back():
+        page.until(lambda: box_of(page, ANSWER)["y"] < 0, "the page scrolls to the caret", looks=100)
+        page.browser.execute_cdp_cmd("Input.dispatchMouseEvent",
+                                     {"type": "mouseWheel", "x": 600, "y": 400, "deltaX": 0, "deltaY": -3000})
+        page.until(lambda: box_of(page, ANSWER)["y"] == top, "the wheel scrolls back", looks=100)
+
+    click_into(page, ANSWER)
+    top = box_of(page, ANSWER)["y"]
+    paste(page, "line\n" * 80)
+    scroll_back()
+    page.type("end")
+    has_essay(page, "line\n" * 80 + "end")
+
+    scroll_back()
+    page.press(Keys.ESCAPE)
+    page.mouse_click(600, round(top) + 10)
+    edits(page, ANSWER)
+    page.type("!")
+    has_essay(page, "line!\n" + "line\n" * 79 + "end")
+    assert box_of(page, ANSWER)["y"] == top, "a click does not scroll to where the caret was before"
+
+
 @test(link=ESSAY, size=(500, 700), firefox=True)
 def random_edits_give_the_same_text_as_in_a_plain_string(page):
     click_into(page, ANSWER)

@@ -91,12 +91,12 @@ self.fields = (() => {
     const { key, rect, clip, padding, line_height } = element.field;
     const state = [key, element.selectionStart, element.selectionEnd, element.value.length, rect[3] - rect[1],
       Math.round(clip[3] - clip[1]), canvas.height].join();
-    if (state === followed) return;
+    if (state === followed || !element.field.is_active || !element.isConnected) return;
     followed = state;
     const scale = pixel_ratio() / zoom_of(element.field);
     const line = rect[1] + (is_multiline(element) ? (caret_top(element) - element.scrollTop) * scale : padding[1]);
     const top = Math.max(rect[1], line - padding[1]), bottom = Math.min(rect[3], line + line_height + padding[1]);
-    if (top < clip[1] || bottom > clip[3]) queueMicrotask(() => send_event("reveal", rect[0], top, bottom));
+    if (top < clip[1] || bottom > clip[3]) send_event("reveal", rect[0], top, bottom);
   }
 
   // Input that still waits in the program came earlier than any that the element would get, so until `is_settled` the
@@ -125,7 +125,7 @@ self.fields = (() => {
       if (active) active.classList.add("follows-program");
       (active || canvas).focus({ preventScroll: true });
     }
-    if (active) follow_caret(active);
+    if (active) setTimeout(follow_caret, 0, active); // a click moves the focus first, and then the caret
     else followed = "";
     // A swipe scrolls the text if there is more of it. Otherwise fingers.js scrolls what is around the field.
     if (active) active.style.touchAction = [can_scroll(active, 1, 0) ? "pan-x" : "", can_scroll(active, 0, 1) ? "pan-y" : ""].join(" ").trim();
