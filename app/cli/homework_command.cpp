@@ -113,27 +113,42 @@ void finish_marking(Marking& marking) {
     }
 }
 
-// Lets the grades that the teacher has corrected in an earlier output of --filled count as those of the gradebook, so
-// that they are kept and flagged.
-void keep_corrections(const HomeworkOptions& options, Marking& marking) {
+// The gradebook that --filled would replace.
+struct EarlierGrades {
+    Gradebook book;
+    std::string header; // of its column for this assignment; empty for Moodle, and if there is none
+};
+
+// Refuses a file that has grades of another class or assignment.
+std::optional<EarlierGrades> read_earlier_grades(const HomeworkOptions& options, const Marking& marking) {
     const bool is_file = os::status_of(options.filled).value_or(os::FileStatus{}).kind == os::FileStatus::Kind::Regular;
-    if (!is_file || os::is_standard_output(options.filled)) return;
+    if (!is_file || os::is_standard_output(options.filled)) return std::nullopt;
     const auto bytes = read_whole_file(options.filled);
-    if (!std::holds_alternative<std::string>(bytes)) return;
-    const std::optional<Gradebook> earlier =
-        Gradebook::recognize(read_csv(std::get<std::string>(bytes)), options.filled);
-    if (!earlier) return;
+    if (!std::holds_alternative<std::string>(bytes)) return std::nullopt;
+    std::optional<Gradebook> earlier = Gradebook::recognize(read_csv(std::get<std::string>(bytes)), options.filled);
+    if (!earlier) return std::nullopt;
 
     // If Canvas has no column for the assignment, the earlier call has named one after its title.
     std::string header = marking.column();
     for (const auto& [language, title] : marking.assignment()->title.all()) {
         if (header.empty() && earlier->has_column(lesson::strip_markup(title))) header = lesson::strip_markup(title);
     }
-    if (header.empty() && !earlier->is_moodle()) return;
+    if (!options.force && marking.gradebook()->lacks_part_of(*earlier, header)) {
+        throw OutputRefusal{options.filled,
+                            "has students or grades that " + options.gradebook + " lacks, expected another name",
+                            /*can_be_forced=*/true};
+    }
+    return EarlierGrades{std::move(*earlier), std::move(header)};
+}
+
+// Lets the grades that the teacher has corrected in an earlier output of --filled count as those of the gradebook, so
+// that they are kept and flagged.
+void keep_corrections(const HomeworkOptions& options, const EarlierGrades& earlier, Marking& marking) {
+    if (earlier.header.empty() && !earlier.book.is_moodle()) return;
     Download corrected;
     corrected.gradebook = *marking.gradebook();
     const auto [conflicting, unmarked] = corrected.gradebook->adopt_corrections(
-        *earlier, marking.results().grades, header, practice::max_points(*marking.assignment()));
+        earlier.book, marking.results().grades, earlier.header, practice::max_points(*marking.assignment()));
     std::vector<std::string> notes;
     if (conflicting > 0 && !options.replaces_grades) {
         notes.push_back(fmt::format("grades that differ from those in {}: {}; the ones in this file are kept",
@@ -171,7 +186,12 @@ int write_feedback(const std::string& folder, const Marking& marking, const Lang
             return report_bad_input(path, "writing", problem->message);
         }
     }
-    return is_zip ? write_output(folder, archive.finish(), kExitSuccess) : kExitSuccess;
+    if (is_zip) return write_output(folder, archive.finish(), kExitSuccess);
+    const std::vector<std::string> names = os::list_folder(folder).value_or(std::vector<std::string>());
+    const auto pages = std::ranges::count_if(names, [](const std::string& name) { return name.ends_with(".html"); });
+    if (const auto older = pages - std::ssize(marking.results().students); older > 0)
+        report_notes(folder, std::array{fmt::format("pages that were there before, and may be outdated: {}", older)});
+    return kExitSuccess;
 }
 
 // Writes the gradebook with the grades filled in. It has no column for warnings, so a note tells the teacher how many
@@ -238,13 +258,15 @@ int mark(const HomeworkOptions& options, const practice::Assignment& assignment,
         if (const int code = add_gradebook(options, marking); code != kExitSuccess) return code;
     }
     marking.set_assignment(assignment);
+    const std::optional<EarlierGrades> earlier =
+        options.filled.empty() ? std::nullopt : read_earlier_grades(options, marking);
     finish_marking(marking);
     // Only the submissions show whether a worksheet that is not in English has groups.
     if (!options.gradebook.empty() && !marking.can_fill_gradebook())
         return report_bad_input(options.gradebook, *marking.gradebook()->problem());
     if (!options.gradescope.empty() && !is_one_submission(marking))
         throw OptionError{"--gradescope", "is given the work of several students, expected one submission"};
-    if (!options.filled.empty()) keep_corrections(options, marking);
+    if (earlier) keep_corrections(options, *earlier, marking);
     return write_marks(options, marking, languages.get(options.language));
 }
 

@@ -250,6 +250,33 @@ std::string Gradebook::filled(const std::map<std::string, double>& grades, const
     return write_csv(sheet);
 }
 
+std::map<std::string, std::size_t> Gradebook::records_by_id() const {
+    std::map<std::string, std::size_t> records;
+    for (const ListedStudent& student : students_)
+        records.emplace(student.account.id, student.record);
+    return records;
+}
+
+// Moodle gives a student another id in each assignment. Canvas has a column for each.
+bool Gradebook::lacks_part_of(const Gradebook& earlier, const std::string& header) const {
+    const std::map<std::string, std::size_t> records = records_by_id();
+    const auto is_listed = [&](const ListedStudent& student) { return records.contains(student.account.id); };
+    if (earlier.is_moodle_ != is_moodle_ || !std::ranges::all_of(earlier.students_, is_listed)) return true;
+    if (is_moodle_) return false;
+    const std::vector<std::string>& earlier_headers = earlier.sheet_.records.front().cells;
+    const std::size_t adopted_column = earlier.column_for(header);
+    for (std::size_t column = 0; column < earlier_headers.size(); ++column) {
+        if (column == adopted_column) continue;
+        const std::size_t own_column = column_for(earlier_headers[column]);
+        const auto is_lost = [&](const ListedStudent& student) {
+            return !earlier.sheet_.records[student.record][column].empty() &&
+                   sheet_.records[records.at(student.account.id)][own_column].empty();
+        };
+        if (std::ranges::any_of(earlier.students_, is_lost)) return true;
+    }
+    return false;
+}
+
 Gradebook::Corrections Gradebook::adopt_corrections(const Gradebook& earlier,
                                                     const std::map<std::string, double>& grades,
                                                     const std::string& header, int max_points) {
@@ -263,13 +290,11 @@ Gradebook::Corrections Gradebook::adopt_corrections(const Gradebook& earlier,
     const bool may_have_comments =
         is_moodle_ && last > column + 1 && earlier.sheet_.records.front()[last] == headers[last];
 
-    std::map<std::string, std::size_t> records_by_id;
-    for (const ListedStudent& student : students_)
-        records_by_id.emplace(student.account.id, student.record);
+    const std::map<std::string, std::size_t> records = records_by_id();
     Corrections corrections;
     for (const ListedStudent& student : earlier.students_) {
-        const auto found = records_by_id.find(student.account.id);
-        if (found == records_by_id.end()) continue;
+        const auto found = records.find(student.account.id);
+        if (found == records.end()) continue;
         const Sheet::Record& typed = earlier.sheet_.records[student.record];
         std::vector<std::string>& cells = sheet_.records[found->second].cells;
         if (may_have_comments && cells[last].empty()) cells[last] = typed[last];

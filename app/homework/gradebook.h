@@ -38,6 +38,10 @@ class Gradebook {
     std::map<std::string, std::string> differing_grades(const std::map<std::string, double>& grades,
                                                         const std::string& header, int max_points) const;
 
+    // Returns whether `earlier` has a student, or a cell outside the grades of `header`, for which this gradebook has
+    // nothing. It is then that of another class or assignment, and adopt_corrections() would not save its grades.
+    bool lacks_part_of(const Gradebook& earlier, const std::string& header) const;
+
     // The adopted grades that the teacher should be told about.
     struct Corrections {
         std::size_t conflicting = 0; // this gradebook had a different grade
@@ -54,6 +58,7 @@ class Gradebook {
     bool read_canvas();
 
     bool is_from_group(const MarkRow& row) const;
+    std::map<std::string, std::size_t> records_by_id() const;
     std::size_t column_for(const std::string& header) const;
     Sheet sheet_with_column(const std::string& header, int max_points) const;
     std::optional<std::string> new_cell(const ListedStudent& student, const std::map<std::string, double>& grades,

@@ -414,7 +414,24 @@ class Marking(unittest.TestCase):
         self.assertEqual(self.grades(*arguments, "--replace-grades"), ["100.00"] * 3 + ["10"])
         # A correction in a newer download counts more than the mark that the filled file still has.
         write({"book.csv": worksheet([participant(1, grade="70")])})
-        self.assertEqual(self.grades(*arguments), ["70"])
+        self.assertEqual(self.grades(*arguments, "--force"), ["70"])
+
+    def test_the_filled_file_of_another_assignment_is_not_replaced(self):
+        canvas = "Student,ID,Section,Week 2 (7)\nStudent 1,501,S,{}\n"
+        for last_week, book in [(worksheet([participant(2, grade="88")]), worksheet([participant(1)])),
+                                (canvas.format(88), canvas.format("")), (canvas.format(88), worksheet([participant(1)]))]:
+            write({"a.txt": LINE[1], "book.csv": book, "filled.csv": last_week})
+            arguments = ("a.txt", "--gradebook", "book.csv", "--filled", "filled.csv")
+            self.assertIn("filled.csv: writing: has students or grades that book.csv lacks", self.mark(*arguments, code=2).stderr)
+            self.assertIn("88", table("filled.csv")[1])
+            self.mark(*arguments, "--force")
+            self.assertNotIn("88", table("filled.csv")[1])
+
+    def test_feedback_pages_of_other_hand_ins_are_reported(self):
+        write({"a.txt": LINE[1], "b.txt": LINE[2]})
+        for _ in range(2):
+            self.assertNotIn("there before", self.mark("a.txt", "--feedback", "pages").stderr)
+        self.assertIn("there before, and may be outdated: 1", self.mark("b.txt", "--feedback", "pages").stderr)
 
     def test_a_correction_in_a_new_column_for_canvas_stays(self):
         write({"a.txt": LINE[1], "book.csv": "Student,ID,Section\nStudent 1,501,S\n"})
