@@ -155,23 +155,21 @@ void ExperimentScreen::show(const ShowView& next) {
     if (part_ == Part::Prediction) part_ = Part::Settings;
 }
 
-void ExperimentScreen::keep_for_undo(Notice notice, Actions& consequences) {
-    earlier_views_.push_back(lab_.view());
-    notice.subject = UndoOffer{};
-    consequences.emplace_back(ShowNotice{std::move(notice)});
-}
-
 bool ExperimentScreen::apply(const Action& action, Actions& consequences) {
     const lab::Experiment& experiment = lab_.experiment();
     if (const auto* next = action.get_if<ShowView>()) {
         const auto removed = std::ranges::count_if(lab_.view().kept, [&](const lab::Settings& curve) {
             return std::ranges::count(next->view.kept, curve) == 0;
         });
-        if (removed > 0)
-            keep_for_undo({.key = "lab.curves_removed", .values = {{"count", std::to_string(removed)}}}, consequences);
+        if (next->view.kept != lab_.view().kept) earlier_views_.push_back(lab_.view());
+        if (removed > 0) {
+            consequences.emplace_back(ShowNotice{
+                {.key = "lab.curves_removed", .values = {{"count", std::to_string(removed)}}, .subject = UndoOffer{}}});
+        }
         show(*next);
     } else if (action.is<ResetSettings>()) {
-        keep_for_undo({.key = "lab.was_reset"}, consequences);
+        earlier_views_.push_back(lab_.view());
+        consequences.emplace_back(ShowNotice{{.key = "lab.was_reset", .subject = UndoOffer{}}});
         show({.view = first_view(experiment), .fits_axis = true});
     } else if (action.is<Undo>() && !earlier_views_.empty()) {
         show({.view = earlier_views_.back(), .fits_axis = true});

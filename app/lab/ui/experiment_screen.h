@@ -65,7 +65,6 @@ class ExperimentScreen final : public Screen,
     std::vector<std::string> notes() const;
     void skip_to(Part part);
     void show(const ShowView& next);
-    void keep_for_undo(Notice notice, Actions& consequences);
     void select(const TrialId& trial, Actions& actions) const;
 
     void draw_prediction(const Style& style, Actions& actions) const;
@@ -87,7 +86,7 @@ class ExperimentScreen final : public Screen,
     const CourseItem* item_;
     Part part_;
     std::optional<Predict> prediction_;  // once it is made
-    std::vector<LabView> earlier_views_; // before each reset, and each removal of a kept curve
+    std::vector<LabView> earlier_views_; // before each reset, and each change of the kept curves
 
     // The screen is at rest unless a slider is dragged or trials are running. Only then does the address change.
     bool is_at_rest_ = false;

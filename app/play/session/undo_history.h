@@ -78,6 +78,7 @@ class UndoHistory {
     bool empty() const { return steps_.empty(); }
     bool can_undo() const { return done_ > 0; }
     bool can_redo() const { return done_ < steps_.size(); }
+    std::size_t undone_count() const { return steps_.size() - done_; }
     // Returns the time of the bookmark that the latest step in effect has changed, or nullopt for any other step.
     std::optional<sim::Time> changed_bookmark() const;
     // Returns how many actions the latest step dropped; 0 means that there is nothing to restore.

@@ -47,7 +47,7 @@ struct RunView {
     LineTool line_tool{};
     RequestForm request_form;
     std::vector<RequestForm> held_requests; // see HoldRequest
-    bool is_hold_newest = false;            // the user has made no input since the last held request
+    bool is_hold_newest = false;            // the user has made no change since the last held request
     std::vector<render::HiddenClient> hidden_clients;
     bool hint_closed = false; // the user has dismissed the scenario's hint
 

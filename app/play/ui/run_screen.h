@@ -6,6 +6,7 @@
 #include "app/play/ui/play_state.h"
 #include "app/play/ui/run_frame.h"
 #include "app/play/ui/run_menu.h"
+#include "raft/sim/cuts.h"
 
 namespace app {
 
@@ -75,8 +76,13 @@ class RunScreen final : public Screen, public ShowsRun, public Animated, public 
     std::string lesson_text() const { return card_text(*lesson(), catalog(), lesson_languages()); }
 
   private:
+    // These are in run_session_actions.cpp.
     void handle(const SessionAction& action);
     void handle(const CreateSituation& action);
+    void clear_view_before(const SessionAction& action);
+    void follow_servers(const history::Identity& before, int old_node_count);
+    void discard_requests_of_healed_sides(const sim::Groups& before);
+
     void handle(const LessonAction& action);
     void handle_after_lesson(const LessonAction& action, Actions& consequences);
     std::optional<ShareLink> link_to_step() const;
@@ -94,7 +100,6 @@ class RunScreen final : public Screen, public ShowsRun, public Animated, public 
     bool has_left_prepared_run() const;
     const Caption& caption_in_lecture(const Caption& caption);
     bool frozen() const;
-    void clear_view_before(const SessionAction& action);
     void sync_view();
     void change_view(const ViewAction& action) { app::apply(view_state_, action, layout_.panels); }
     void clear_view_for_step();

@@ -55,6 +55,10 @@ TEST(ExperimentScreen, undo_brings_back_cleared_curves_and_reset_settings) {
     EXPECT_TRUE(lab_of(ui).view().kept.empty());
     ui.click("undo_removal");
     EXPECT_EQ(lab_of(ui).view(), view);
+    ui.choose({"clear", "keep"});
+    ui.press("Ctrl Z");
+    EXPECT_TRUE(lab_of(ui).view().kept.empty()) << "one change at a time";
+    ui.press("Ctrl Z");
     ui.choose({"title_menu", "reset"});
     EXPECT_NE(lab_of(ui).view(), view);
     ui.press("Ctrl Z");

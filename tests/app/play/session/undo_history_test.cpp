@@ -207,6 +207,13 @@ TEST(Undo, removes_an_added_server_from_the_screen_and_the_recording) {
     EXPECT_TRUE(ui.autosave().earlier().empty()) << "it is still the same run";
     ui.press("Ctrl Y");
     EXPECT_EQ(ui.world().node_count(), 6);
+
+    ui.apply(app::ApplyInputs{sim::Kill{5}});
+    ui.press("Ctrl Z");
+    ui.press("Ctrl Z");
+    ASSERT_EQ(ui.autosave().earlier().size(), 1U) << "the future that needs the server is kept";
+    EXPECT_EQ(app::AutosaveFile(ui.autosave().earlier()[0].path).load_last().value().inputs.back().input,
+              sim::Input(sim::Kill{5}));
 }
 
 TEST(Undo, brings_back_a_bookmark_with_its_text) {
