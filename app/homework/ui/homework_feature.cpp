@@ -124,7 +124,8 @@ Actions resume_own_hand_in(const Workspace& workspace, const Screen* top, const 
 
     const auto& homework = workspace.shared.get<StudentHomework>();
     const practice::Assignment* assignment = homework.find(hand_in.fingerprint);
-    const bool is_doing_homework = assignment_screen != nullptr || dynamic_cast<const TaskScreen*>(top) != nullptr;
+    const auto* task = dynamic_cast<const TaskScreen*>(top);
+    const bool is_doing_homework = task != nullptr && task->assignment().fingerprint == hand_in.fingerprint;
     const bool has_teacher_copy = workspace.shared.get<Teaching>().find_job(hand_in.fingerprint) != nullptr;
     const bool is_own = is_doing_homework || (!has_teacher_copy && homework.may_be_own(hand_in));
     if (assignment == nullptr || !is_own) return {};

@@ -31,7 +31,8 @@ class TaskScreen : public PageScreen, public PlaysItem {
     bool is_obsolete() const override { return work_->key() != key_ || work_->needs_student(); }
     std::optional<StorageWarning> storage_warning() const override { return storage_warning_of(*work_, workspace()); }
 
-    const practice::Exercise& exercise() const { return work_->assignment().exercises[task_]; }
+    const practice::Assignment& assignment() const { return work_->assignment(); }
+    const practice::Exercise& exercise() const { return assignment().exercises[task_]; }
 
   protected:
     AssignmentWork& work() const { return *work_; }

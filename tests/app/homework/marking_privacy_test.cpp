@@ -89,6 +89,7 @@ TEST(Marking, takes_a_hand_in_after_the_teacher_has_tried_the_homework_and_resta
         }
         Interface ui({.folder = folder.path(), .page = "place=learn"});
         EXPECT_EQ(ui.exists("continue_homework0"), uses_students_copy);
+        ui.apply(app::OpenLink{"#challenge=elect-a-leader"}); // a task, but not of this homework
         open_as_file(ui, "a.txt", practice::write_hand_in(perfect_hand_in(assignment, "Ann")));
         ASSERT_TRUE(is_on<app::MarksScreen>(ui));
         ui.apply(app::OpenFile{teacher_copy()});
