@@ -1,5 +1,6 @@
 #include "app/framework/ui/text_area.h"
 
+#include <imgui.h>
 #include <imgui_stdlib.h>
 
 #include <algorithm>
