@@ -134,6 +134,8 @@ bool edit_with_imgui(InputTextCall& call, ImGuiID id) {
     const bool result =
         ImGui::InputTextEx(call.label, call.hint, call.text->data(), static_cast<int>(call.text->capacity()) + 1,
                            call.size, flags, on_input_text_event, &call);
+    // Dear ImGui forgets the id of a field of several lines that is scrolled out of view. Its description needs it.
+    if (ImGui::GetItemID() == 0) ImGui::GetCurrentContext()->LastItemData.ID = id;
     // A field that allows tabs has also asked for the Tab key of the next frame, which must move the focus instead.
     if (clipboard) ImGui::GetShortcutRoutingData(ImGuiKey_Tab)->RoutingNext = ImGuiKeyOwner_NoOwner;
     if (NodeCollector::Entry* entry = collector != nullptr ? collector->find(id) : nullptr)
