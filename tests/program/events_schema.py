@@ -27,7 +27,8 @@ def check(validator, line, where):
 seen = set()
 count = 0
 for scenario in sorted(pathlib.Path("assets/scenarios").glob("*.json")):
-    run = subprocess.run([sys.argv[1], "run", scenario, "--events", "-"], check=True, capture_output=True, encoding="utf-8")
+    run = subprocess.run([sys.argv[1], "run", scenario, "--events", "-"], capture_output=True, encoding="utf-8")
+    assert run.returncode == (1 if scenario.stem == "stale-read" else 0), (scenario, run.stderr)
     for line in run.stdout.splitlines():
         count += 1
         shape = re.sub(r"(?<=[ \[])\d+(\.\d+)?(?=[,\] ])", "0", line)

@@ -467,7 +467,10 @@ void add_quizzes(Registry& registry) {
 
 const Registration kPractice([](Registry& registry) {
     registry.general_texts({"practice.*", "quiz.*", "exam.*", "teacher.*", "goal.*", "marks.*", "review.*", "sheet.*",
-                            "hands.*", "misconception.*", "recap.*", "essay.*"});
+                            "hands.*", "misconception.*", "recap.*", "essay.*", "sign_in.*", "sign_out.*"});
+    // About the student's PIN, and the titles of assignments and drafts.
+    registry.general_texts({"sign_in.choose_pin_about", "sign_in.invalid_pin", "practice.open_carried",
+                            "practice.undo_dismiss", "teacher.restore"});
     // Questions, goals, and frames around other texts.
     registry.labels({"exam.loss_question", "quiz.accept",        "quiz.commit",      "quiz.repair",
                      "quiz.truncate",      "quiz.vote",          "quiz.decided_by",  "quiz.answered",

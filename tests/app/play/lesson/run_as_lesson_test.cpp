@@ -62,6 +62,7 @@ TEST(RunAsLesson, what_the_teacher_does_after_a_bookmark_belongs_to_the_next_ste
     ASSERT_EQ(lesson.steps.size(), 2U);
     EXPECT_EQ(lesson.step(0).inputs.size(), 0U);
     EXPECT_EQ(lesson.step(1).inputs.size(), 1U);
+    ui.press("Ctrl Z"); // the second bookmark
     ui.press("Ctrl Z");
     EXPECT_TRUE(ui.world().servers[0].up);
 }

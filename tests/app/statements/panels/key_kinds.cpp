@@ -63,11 +63,11 @@ void add_general_texts(Registry& registry) {
     registry.general_texts({"app.changed_meanwhile", "app.written_by_hand", "app.copied*", "app.exported",
                             "app.first_of", "app.keyboard", "app.looks_ahead", "app.no_key_yet",
                             "app.plays_differently", "app.run_is_full", "app.saved", "app.way"});
-    registry.general_texts({"keys.why_bookmark_led", "keys.why_choice", "keys.why_compare_led", "keys.why_fastest",
-                            "keys.why_first_step", "keys.why_lesson*", "keys.why_no_message", "keys.why_no_panel",
-                            "keys.why_no_question", "keys.why_not_presenting", "keys.why_one_successor",
-                            "keys.why_redo", "keys.why_select*", "keys.why_slowest", "keys.why_still*",
-                            "keys.why_undo"});
+    registry.general_texts({"keys.why_bookmark_led", "keys.why_bookmark_taken", "keys.why_choice",
+                            "keys.why_compare_led", "keys.why_fastest", "keys.why_first_step", "keys.why_lesson*",
+                            "keys.why_no_message", "keys.why_no_panel", "keys.why_no_question",
+                            "keys.why_not_presenting", "keys.why_one_successor", "keys.why_redo", "keys.why_select*",
+                            "keys.why_slowest", "keys.why_still*", "keys.why_undo"});
 }
 
 void add_reasons_of_commands(Registry& registry) {

@@ -114,7 +114,7 @@ TEST(StageControls, cancel_a_change_that_waits) {
     EXPECT_FALSE(ui.enabled("cancel_change")) << "the configuration is in the log";
 }
 
-TEST(StageControls, added_server_is_in_every_branch_and_survives_undo) {
+TEST(StageControls, added_server_is_in_every_branch_until_it_is_undone) {
     Interface ui({.scenario = three_nodes(), .settings = {.timeline = true}});
     ui.pause_at(900 * kMs);
     ui.pause_at(400 * kMs);
@@ -127,12 +127,15 @@ TEST(StageControls, added_server_is_in_every_branch_and_survives_undo) {
     play_for(ui, 600 * kMs);
     EXPECT_EQ(members_of(ui), "ABCD");
     ui.press("Ctrl Z");
-    ui.press("Ctrl Z");
     EXPECT_EQ(ui.world().node_count(), 4);
+    EXPECT_EQ(ui.session().run().known_until(0), 900 * kMs) << "the first branch is still known";
+    ui.press("Ctrl Z");
+    EXPECT_EQ(ui.world().node_count(), 3);
+    ui.press("Ctrl Z");
     EXPECT_TRUE(ui.world().servers[2].up);
-    EXPECT_GE(ui.session().end(), 900 * kMs) << "the first branch is still known";
-    ui.press("Ctrl Y");
-    ui.press("Ctrl Y");
+    EXPECT_GE(ui.session().end(), 900 * kMs) << "it is known without the server too";
+    for (int step = 0; step < 3; ++step)
+        ui.press("Ctrl Y");
     play_for(ui, 600 * kMs);
     EXPECT_EQ(members_of(ui), "ABCD");
 }
