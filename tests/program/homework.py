@@ -447,6 +447,7 @@ class Marking(unittest.TestCase):
             write({"a.txt": LINE[1], "book.csv": f'Student,ID,Section,"{header}"\nStudent 1,501,S,3\n'})
             self.assertEqual(self.grades("a.txt", "--gradebook", "book.csv", column=3), ["3"])
             self.assertEqual(self.grades("a.txt", "--gradebook", "book.csv", "--replace-grades", column=3), ["8.00"])
+            os.remove("filled.csv")
 
     def test_the_later_of_two_files_counts_only_if_moodle_dates_both(self):
         text = "Student 1_101_assignsubmission_onlinetext/onlinetext.html"
@@ -490,6 +491,7 @@ class Marking(unittest.TestCase):
         expected = table(DOWNLOADS / "canvas.csv")
         expected[3][6] = expected[4][6] = "4.00"
         self.assertEqual(table("filled.csv"), expected)
+        os.remove("filled.csv")  # the next call would drop its column
         self.mark(*arguments, "--column", "Essay (811)")  # from which all are excused
         self.assertEqual(table("filled.csv"), table(DOWNLOADS / "canvas.csv"))
         self.assertIn("new column", self.mark(*arguments).stderr)

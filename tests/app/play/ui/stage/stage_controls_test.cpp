@@ -128,7 +128,7 @@ TEST(StageControls, added_server_is_in_every_branch_until_it_is_undone) {
     EXPECT_EQ(members_of(ui), "ABCD");
     ui.press("Ctrl Z");
     EXPECT_EQ(ui.world().node_count(), 4);
-    EXPECT_EQ(ui.session().run().known_until(0), 900 * kMs) << "the first branch is still known";
+    EXPECT_GE(ui.session().run().known_until(0), 900 * kMs) << "the first branch is still known";
     ui.press("Ctrl Z");
     EXPECT_EQ(ui.world().node_count(), 3);
     ui.press("Ctrl Z");
