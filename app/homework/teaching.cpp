@@ -25,8 +25,7 @@ UndoableEditor* Teaching::find_editor(const std::string& fingerprint) {
 }
 
 bool Teaching::has_hand_ins() const {
-    return std::ranges::any_of(
-        jobs_, [](const MarkingJob& job) { return job.marking().is_busy() || !job.marking().received().empty(); });
+    return std::ranges::any_of(jobs_, [](const MarkingJob& job) { return !job.marking().received().empty(); });
 }
 
 MarkingJob* Teaching::find_job(const std::string& fingerprint) {

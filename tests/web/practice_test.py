@@ -37,7 +37,8 @@ def a_link_opens_a_challenge_and_dropped_homework_gets_the_marks_of_the_desktop(
 def the_browser_asks_before_it_leaves_a_page_with_hand_ins(page):
     may_leave = "return dispatchEvent(new Event('beforeunload', { cancelable: true }))"
     assert page.ask(may_leave)
-    drop(page, {"class.txt": (STORED / "hand-ins" / "class.txt").read_bytes(), "assignment.json": (STORED / "assignment.json").read_bytes()})
+    files = {"class.txt": STORED / "hand-ins" / "class.txt", "assignment.json": STORED / "assignment.json"}
+    drop(page, {name: path.read_bytes() for name, path in files.items()})
     page.tells("Student 12")
     assert not page.ask(may_leave)
     page.press("e")
