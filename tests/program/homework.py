@@ -273,7 +273,8 @@ class Marking(unittest.TestCase):
                          [("501", 8), ("502", 8), ("503", 8)])
 
     def test_a_name_with_another_apostrophe_matches_the_gradebook(self):
-        write({"form.csv": f"Name,Answers\nBob O’Neil,{LINE[1]}\n", "book.csv": "Student,ID,Section\nBob O'Neil,501,S\n"})
+        write({"form.csv": f"Name,Answers\nBob O’Neil,{LINE[1]}\n",
+               "book.csv": "Student,ID,Section\nBob O'Neil,501,S\n"})
         self.assertEqual(self.rows("id total", "form.csv", "--gradebook", "book.csv"), [("501", 8)])
 
     def test_a_chinese_form_keeps_chinese_and_foreign_names(self):
@@ -419,10 +420,12 @@ class Marking(unittest.TestCase):
     def test_the_filled_file_of_another_assignment_is_not_replaced(self):
         canvas = "Student,ID,Section,Week 2 (7)\nStudent 1,501,S,{}\n"
         for last_week, book in [(worksheet([participant(2, grade="88")]), worksheet([participant(1)])),
-                                (canvas.format(88), canvas.format("")), (canvas.format(88), worksheet([participant(1)]))]:
+                                (canvas.format(88), canvas.format("")),
+                                (canvas.format(88), worksheet([participant(1)]))]:
             write({"a.txt": LINE[1], "book.csv": book, "filled.csv": last_week})
             arguments = ("a.txt", "--gradebook", "book.csv", "--filled", "filled.csv")
-            self.assertIn("filled.csv: writing: has students or grades that book.csv lacks", self.mark(*arguments, code=2).stderr)
+            self.assertIn("filled.csv: writing: has students or grades that book.csv lacks",
+                          self.mark(*arguments, code=2).stderr)
             self.assertIn("88", table("filled.csv")[1])
             self.mark(*arguments, "--force")
             self.assertNotIn("88", table("filled.csv")[1])

@@ -164,7 +164,7 @@ def own_lessons_with_one_file_name_are_kept_until_they_are_removed(page):
     page.open(teach.format("second"))
     press(page, "Tuesday")
     page.tells("Step two of Tuesday")
-    press(page, "Back")
+    press(page, "Teach")
     press(page, "Monday")
     page.tells("Step one of Monday")
     for label in "Monday", "Remove from your lessons", "Delete it permanently":
