@@ -17,12 +17,14 @@ class SetupDraft final : public SharedFile {
     SetupForm form;
     std::string text; // see SetupEditor::text()
 
-    // The fields before each of the latest changes, for undo. They outlive the screen, but are not persisted.
-    struct Earlier {
+    // The fields before each of the latest changes, and before each undo since. They outlive the screen, but are not
+    // persisted.
+    struct Version {
         SetupForm form;
         std::string text;
     };
-    std::deque<Earlier> earlier;
+    std::deque<Version> earlier;
+    std::deque<Version> undone;
 
   private:
     nlohmann::json to_json() const override;

@@ -104,6 +104,7 @@ Outcome undo(const CommandState& state) {
 }
 
 Outcome redo(const CommandState& state) {
+    if (std::ranges::count(state.page_commands, Command::Redo) > 0) return {{Redo{}}};
     return only_if(state.session.undo_history().can_redo(), Redo{}, "keys.why_redo");
 }
 

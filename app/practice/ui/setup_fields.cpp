@@ -41,8 +41,10 @@ class QuietFrame {
 void setup_field(const Style& style, const SetupField& field, std::string& text) {
     const QuietFrame frame(style, field.is_invalid);
     ImGui::SetNextItemWidth(field.width);
-    ImGui::InputTextWithHint(field.id.c_str(), field.hint.c_str(), &text,
+    std::string typed = text;
+    ImGui::InputTextWithHint(field.id.c_str(), field.hint.c_str(), &typed,
                              field.selects_all ? ImGuiInputTextFlags_AutoSelectAll : 0);
+    if (!ImGui::IsKeyPressed(ImGuiKey_Escape)) text = std::move(typed); // Dear ImGui reverts the text on Escape
     describe_field(text, field.name);
 }
 

@@ -85,16 +85,17 @@ lesson::CompiledLesson SetupScreen::lesson_of_run(LogsRun which) const {
 void SetupScreen::keep_for_undo() {
     constexpr std::size_t kMaxUndoSteps = 100;
     if (std::exchange(has_edited_field_, active_field_ != 0)) return;
-    auto& earlier = practice_state(workspace()).setup.earlier;
-    earlier.push_back({editor_.form(), editor_.text()});
-    if (earlier.size() > kMaxUndoSteps) earlier.pop_front();
+    SetupDraft& draft = practice_state(workspace()).setup;
+    draft.earlier.push_back({editor_.form(), editor_.text()});
+    if (draft.earlier.size() > kMaxUndoSteps) draft.earlier.pop_front();
+    draft.undone.clear();
 }
 
-void SetupScreen::undo() {
-    auto& earlier = practice_state(workspace()).setup.earlier;
-    if (earlier.empty()) return;
-    editor_ = SetupEditor(std::move(earlier.back().form), std::move(earlier.back().text));
-    earlier.pop_back();
+void SetupScreen::restore(std::deque<SetupDraft::Version>& from, std::deque<SetupDraft::Version>& to) {
+    if (from.empty()) return;
+    to.push_back({editor_.form(), editor_.text()});
+    editor_ = SetupEditor(std::move(from.back().form), std::move(from.back().text));
+    from.pop_back();
     if (editor_.needs_typing()) view_.shows_text = true;
     store_draft();
 }
@@ -107,6 +108,7 @@ void SetupScreen::store_draft() const {
 }
 
 bool SetupScreen::handle(const Action& action, Actions& consequences) {
+    SetupDraft& draft = practice_state(workspace()).setup;
     if (const auto* fields = action.get_if<EditSetup>()) {
         keep_for_undo();
         editor_.edit(fields->form);
@@ -117,7 +119,9 @@ bool SetupScreen::handle(const Action& action, Actions& consequences) {
         if (editor_.needs_typing()) view_.shows_text = true;
         store_draft();
     } else if (action.is<Undo>()) {
-        undo();
+        restore(draft.earlier, draft.undone);
+    } else if (action.is<Redo>()) {
+        restore(draft.undone, draft.earlier);
     } else if (const auto* pasted = action.get_if<OpenPastedText>()) {
         consequences.emplace_back(EditLogs{{}, pasted->text});
     } else if (const auto* select = action.get_if<SelectLogEntry>()) {
@@ -185,8 +189,9 @@ void SetupScreen::draw_page(const PageContext& context) {
         action_button(context,
                       {.key = "exam.start", .is_enabled = editor_.can_start(), .is_primary = true, .begins_row = true},
                       StartSetup{});
-        action_button(context, {.key = "menu.undo", .is_enabled = !practice_state(workspace()).setup.earlier.empty()},
-                      Undo{});
+        const SetupDraft& draft = practice_state(workspace()).setup;
+        action_button(context, {.key = "menu.undo", .is_enabled = !draft.earlier.empty()}, Undo{});
+        if (!draft.undone.empty()) action_button(context, {"menu.redo"}, Redo{});
     };
     Panes panes{.picture = {}, .panel = panel, .buttons = buttons, .panel_share = 0.57F};
     if (has_ring_pane) panes.picture = picture;

@@ -84,7 +84,8 @@ TEST(KeptSituation, comes_back_with_undo_after_clear_a_paste_or_typing) {
     const app::SetupEditor& first_visit = open_setup(ui);
     fill_field(ui, "log_A", "1 1 2");
     fill_field(ui, "log_B", "1 3");
-    ui.click_at({2, 500}); // leaves the field
+    ui.key(ImGuiKey_Escape);
+    ASSERT_EQ(first_visit.form().nodes[1].log, "1 3") << "Escape only leaves the field";
     const app::SetupForm typed = first_visit.form();
     ui.apply(app::OpenPastedText{"S1: 4\nS2: 4 5\nS3: 4"});
     ui.choose({"exam.clear", "back"});
@@ -100,6 +101,8 @@ TEST(KeptSituation, comes_back_with_undo_after_clear_a_paste_or_typing) {
     ui.press("Ctrl Z");
     EXPECT_EQ(editor.form().nodes[0].log, "1 1 2");
     EXPECT_EQ(editor.form().nodes[1].log, "") << "all that was typed in the field";
+    ui.press("Ctrl Y");
+    EXPECT_EQ(editor.form(), typed);
 }
 
 TEST(KeptSituation, is_any_run_that_differs_from_the_default_before_its_first_input) {
