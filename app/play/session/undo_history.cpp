@@ -106,7 +106,9 @@ std::optional<BranchPosition> UndoHistory::go_to(history::Run& run, Bookmarks& b
         current = run.fork_before(next->after, next->input);
         temporary_branch_ = current;
     }
-    return BranchPosition{current, is_undo ? steps_[steps].before.position : steps_[steps - 1].at};
+    const Step& last = steps_[is_undo ? steps : steps - 1];
+    const bool has_taken_time = !is_undo && !std::holds_alternative<NewServer>(last.edit);
+    return BranchPosition{current, has_taken_time ? last.at : last.before.position};
 }
 
 } // namespace app

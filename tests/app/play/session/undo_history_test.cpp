@@ -216,6 +216,17 @@ TEST(Undo, removes_an_added_server_from_the_screen_and_the_recording) {
               sim::Input(sim::Kill{5}));
 }
 
+TEST(Undo, and_redo_of_an_added_server_stay_before_the_actions_of_that_moment) {
+    Session session = paused_default_session();
+    apply_at(session, 600, sim::Kill{1});
+    session.apply(app::GoTo{{600 * kMs, 0}});
+    for (const app::SessionAction& action :
+         std::vector<app::SessionAction>{app::AddServer{}, app::Undo{}, app::Redo{}}) {
+        session.apply(action);
+        EXPECT_TRUE(session.world().servers[1].up);
+    }
+}
+
 TEST(Undo, brings_back_a_bookmark_with_its_text) {
     const sim::Bookmark named{400 * kMs, "The leader is down: who notices first?"};
     app_tests::Interface ui({.scenario = {.inputs = {{named.at, sim::Kill{2}}}, .bookmarks = {named}}});
