@@ -244,16 +244,11 @@ void AssignmentScreen::draw_closing_question(const PageContext& context) {
     student_name(style, work_->student());
     question_heading(style, "sign_out.question");
     const char* keep = has_pin(*work_) ? "sign_out.keep" : "sign_out.keep_unguarded";
-    // The row that removes comes second, so that a double click on the row that saves cannot reach it.
-    if (is_saved()) {
-        prose(style, style.text("sign_out.saved"), style.theme.text, kSmall);
-        choice(keep, SignOutStudent{});
-        choice("sign_out.remove", SignOutStudent{{}, /*removes_answers=*/true});
-    } else {
-        prose(style, style.text("sign_out.unsaved"), style.theme.text, kSmall);
-        choice("sign_out.save", HandInAnswers{{}, Destination::File});
-        choice(keep, SignOutStudent{});
-    }
+    prose(style, style.text(is_saved() ? "sign_out.saved" : "sign_out.unsaved"), style.theme.text, kSmall);
+    choice(is_saved() ? "sign_out.save_again" : "sign_out.save", HandInAnswers{{}, Destination::File});
+    choice(keep, SignOutStudent{});
+    // It comes last, so that it does not take the place of a row that the student was about to click.
+    if (is_saved()) choice("sign_out.remove", SignOutStudent{{}, /*removes_answers=*/true});
     if (page_button(context, {.key = "sign_out.cancel", .begins_row = true})) is_closing_ = false;
 }
 

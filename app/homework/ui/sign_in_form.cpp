@@ -204,6 +204,7 @@ void SignInForm::draw_new_pin(const PageContext& context, const PracticeProgress
     focus_first_field(style);
     if (pin_field(style, "sign_in.pin", pin_)) focus_next_item();
     const bool is_entered = pin_field(style, "sign_in.repeat_pin", repeated_pin_);
+    if (is_valid_pin(pin_) && pin_ == repeated_pin_) pin_problem_ = nullptr;
     if (pin_problem_ != nullptr) explanation(style, pin_problem_, style.theme.trouble_text);
     explanation(style, "sign_in.choose_pin_about", style.theme.text);
     const bool is_pressed = page_button(
