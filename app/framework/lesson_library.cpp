@@ -192,7 +192,7 @@ bool LessonLibrary::has(std::string_view name) const {
 }
 
 std::string LessonLibrary::name_of(const std::string& path) const {
-    const std::string name = std::filesystem::path(path).stem().string();
+    std::string name = std::filesystem::path(path).stem().string();
     std::error_code error;
     if (std::filesystem::equivalent(file_of_lesson(assets_, name), path, error)) return name;
     if (!std::filesystem::is_regular_file(path, error)) return path;

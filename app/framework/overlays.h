@@ -38,10 +38,8 @@ struct Notice {
     }
 };
 
-// A notice with this subject says that something was removed, and has a button that brings it back.
-struct UndoOffer {
-    Action action = Undo{};
-};
+// A notice with this subject says that something was removed, and has a button that sends Undo.
+struct UndoOffer {};
 
 std::string text_of(const Notice& notice, const render::Catalog& catalog);
 // `what` replaces {what} in the text of the key.

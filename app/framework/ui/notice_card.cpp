@@ -109,8 +109,8 @@ void raise_notice_window(const Overlays& overlays) {
 NoticeContent notice_content(const Style& style, const Overlays& overlays) {
     if (!overlays.notice) return {};
     NoticeContent content{text_of(*overlays.notice, style.catalog), overlays.notice->is_error};
-    if (const UndoOffer* offer = overlays.notice->about<UndoOffer>())
-        content.buttons = {{"menu.undo", "undo_removal", {DismissNotice{}, offer->action}}};
+    if (overlays.notice->about<UndoOffer>() != nullptr)
+        content.buttons = {{"menu.undo", "undo_removal", {DismissNotice{}, Undo{}}}};
     return content;
 }
 
