@@ -42,7 +42,7 @@ class Gradebook {
     // nothing. It is then that of another class or assignment, and adopt_corrections() would not save its grades.
     bool lacks_part_of(const Gradebook& earlier, const std::string& header) const;
 
-    // The adopted grades that the teacher should be told about.
+    // The adopted grades that need a note to the teacher.
     struct Corrections {
         std::size_t conflicting = 0; // this gradebook had a different grade
         std::size_t unmarked = 0;    // the student has no mark, so nothing flags the grade

@@ -101,7 +101,7 @@ std::string AssignmentScreen::spoken_text() const {
     return catalog_text(is_closing_ ? "sign_out.question" : "practice.title");
 }
 
-// Whoever comes back to the screen may be somebody else.
+// The next person at this screen may be another student.
 std::optional<FileProblem> AssignmentScreen::leave() {
     form_.reset();
     is_closing_ = false;

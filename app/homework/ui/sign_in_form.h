@@ -7,7 +7,7 @@
 
 namespace app {
 
-// The student has given all that the guard of this name asks for.
+// The student has typed a name, and its PIN if it has one.
 struct SignInStudent : ScreenAction {
     std::string name;
     std::string pin_hash;                    // see Work::pin_hash
