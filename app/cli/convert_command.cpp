@@ -8,6 +8,8 @@
 #include "app/cli/report.h"
 #include "app/cli/subcommand.h"
 #include "app/play/files/open_document.h"
+#include "app/system/file_system.h"
+#include "app/system/os/system.h"
 #include "raft/file/import/foreign_log.h"
 #include "raft/file/import/trace_files.h"
 #include "raft/file/import/trace_json.h"
@@ -29,18 +31,37 @@ file::ForeignLog as_log_format(const Argument& argument) {
     return static_cast<file::ForeignLog>(found - file::kForeignLogNames.begin());
 }
 
-int convert_log(const ConvertOptions& options) {
-    const OutputFormat trace{"a trace",
-                             [](std::string_view bytes) { return file::starts_trace(file::first_event(bytes)); }};
+bool begins_like_trace(std::string_view bytes) {
+    return file::starts_trace(file::first_event(bytes));
+}
+
+// Reads only a regular file, because a pipe cannot be read a second time.
+bool is_trace_file(const std::string& path) {
+    if (path == "-" || os::status_of(path).value_or(os::FileStatus{}).kind != os::FileStatus::Kind::Regular)
+        return false;
+    const auto text = read_text_file(path);
+    return std::holds_alternative<std::string>(text) && begins_like_trace(std::get<std::string>(text));
+}
+
+void guard_output(const ConvertOptions& options, const OutputFormat& format) {
     guard_outputs(
         {.inputs = options.files,
-         .outputs = {{.option = "--out", .path = options.out.value_or(""), .format = trace, .can_be_input = true}},
+         .outputs = {{.option = "--out", .path = options.out.value_or(""), .format = format, .can_be_input = true}},
          .force = options.force});
+}
+
+int convert_log(const ConvertOptions& options) {
+    guard_output(options, {"a trace", begins_like_trace});
     show_reading(options.files.front());
     const auto imported = import_paths(options.files, options.from);
     if (const auto* failure = std::get_if<file::TraceFileProblem>(&imported))
         return report_bad_input(failure->file, failure->problem);
     const file::Conversion& conversion = std::get<file::ImportedRun>(imported).conversion;
+    // In `--out traces/*.jsonl`, the output is one process's trace. Its format does not tell it from an earlier output.
+    if (options.out && is_trace_file(options.files.front())) {
+        const auto is_same = [&](std::string_view bytes) { return bytes == conversion.events; };
+        guard_output(options, {"the trace that these files give", is_same, conversion.events.size() + 1});
+    }
     const int code = write_output(options.out.value_or("-"), conversion.events, kExitSuccess);
     if (code == kExitSuccess)
         report_notes(options.files.size() == 1 ? options.files.front() : "convert", conversion.notes);

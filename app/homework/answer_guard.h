@@ -2,8 +2,8 @@
 // may have several PINs, each with answers of its own: those of a namesake, or of a student who has forgotten the
 // first.
 //
-// This keeps out a classmate who uses the program. It is no encryption: whoever reads the progress file sees
-// everything.
+// This keeps out a classmate who uses the program. It is no encryption: anyone who reads the progress file
+// sees everything.
 #pragma once
 
 #include "app/practice/assignment_work.h"

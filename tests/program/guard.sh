@@ -36,6 +36,11 @@ done
 mkdir traces
 expect 0 convert logs/m1.log --out traces/m1.jsonl
 refused "traces/m1.jsonl: writing: would replace an input in the folder traces" convert traces --out traces/m1.jsonl
+# The shell makes the first trace of a run the output. Repeating a merge is no such mistake.
+expect 0 convert logs/m2.log --out traces/m2.jsonl
+refused "traces/m1.jsonl: writing: already exists and is not the trace that these files give" convert --out traces/*.jsonl
+expect 0 convert traces/*.jsonl --out merged.jsonl
+expect 0 convert traces/*.jsonl --out merged.jsonl
 mkdir class && cp -r "$homework/hand-ins" class/late
 mark=(mark "$homework/assignment.json" class)
 refused "class/late/class.txt: writing: would replace an input in the folder class" "${mark[@]}" --out class/late/class.txt --force
