@@ -6,7 +6,6 @@ if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYP
 endif()
 include(GNUInstallDirs)
 include(CMakePackageConfigHelpers)
-option(RAFTARIUM_NO_ABI_NAMESPACE "Leave out the inline namespace, so that a program can forward-declare the library's types" OFF)
 
 # A copy of the headers, so that folders such as app/ and tests/ stay off the user's include path.
 set(header_copies ${PROJECT_BINARY_DIR}/raftarium-headers)
@@ -21,7 +20,6 @@ add_library(raftarium::raft ALIAS raftarium_raft)
 set_target_properties(raftarium_raft PROPERTIES EXPORT_NAME raft POSITION_INDEPENDENT_CODE ON
   UNITY_BUILD OFF) # private names recur in several sources
 target_compile_features(raftarium_raft PUBLIC cxx_std_20)
-target_compile_definitions(raftarium_raft PUBLIC $<$<BOOL:${RAFTARIUM_NO_ABI_NAMESPACE}>:RAFTARIUM_NO_ABI_NAMESPACE>)
 if(MSVC)
   # Without /utf-8, it reads sources in the system's code page. C5030 is about the attributes for g++ and clang.
   target_compile_options(raftarium_raft PUBLIC /utf-8 /wd5030 PRIVATE /bigobj)

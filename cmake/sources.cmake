@@ -1,9 +1,6 @@
 # How the sources of this repository are compiled: as a unity build, or one by one with precompiled headers. A first build
 # spends most of its time on templates that every source instantiates again, so a unity build is several times faster.
 option(RAFTARIUM_UNITY_BUILD "Compile the sources of each library as one unit" ON)
-if(RAFTARIUM_GROUP_LINES EQUAL 0) # the deprecated way to switch it off
-  set(RAFTARIUM_UNITY_BUILD OFF)
-endif()
 
 # A folder appends the headers that most of its sources include and that an edit there does not change.
 set(RAFTARIUM_PRECOMPILED_HEADERS <algorithm> <functional> <map> <memory> <optional> <set> <span> <string> <variant> <vector>)

@@ -13,8 +13,7 @@
 #include "raft/sim/world.h"
 
 // The short names of moments and faults must not reach other files of a unity build.
-namespace check::aiming {
-RAFTARIUM_ABI_BEGIN
+namespace check::inline abi::aiming {
 namespace {
 
 using raft::NodeId;
@@ -453,11 +452,9 @@ class Adversary {
 };
 
 } // namespace
-RAFTARIUM_ABI_END
-} // namespace check::aiming
+} // namespace check::inline abi::aiming
 
-namespace check {
-RAFTARIUM_ABI_BEGIN
+namespace check::inline abi {
 
 void adapt_to_focus(Dice& dice, Focus focus, sim::Config& config) {
     using raft::Rule;
@@ -501,5 +498,4 @@ std::vector<sim::TimedInput> paced_faults(Dice& dice, const sim::World& world, c
     return inputs;
 }
 
-RAFTARIUM_ABI_END
-} // namespace check
+} // namespace check::inline abi

@@ -11,8 +11,7 @@
 #include "raft/sim/time.h"
 #include "raft/sim/world.h"
 
-namespace check {
-RAFTARIUM_ABI_BEGIN
+namespace check::inline abi {
 
 // The part of Raft that a schedule attacks.
 enum class Focus : std::uint8_t { Log, Members, Snapshots, Reads, Transfers };
@@ -31,5 +30,4 @@ std::vector<sim::TimedInput> aimed_faults(Dice& dice, Focus focus, const sim::Co
 std::vector<sim::TimedInput> paced_faults(Dice& dice, const sim::World& world, const sim::Request& write,
                                           sim::Time until);
 
-RAFTARIUM_ABI_END
-} // namespace check
+} // namespace check::inline abi

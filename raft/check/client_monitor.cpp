@@ -5,8 +5,7 @@
 
 #include "raft/sim/logs.h"
 
-namespace check {
-RAFTARIUM_ABI_BEGIN
+namespace check::inline abi {
 namespace {
 
 // This limits the memory of a run in which few requests are answered.
@@ -117,5 +116,4 @@ void ClientMonitor::try_other_orders(const sim::World& world, const sim::ClientE
         wrong_answer_ = WrongAnswer{.answer = answer, .at = world.now, .event = world.events, .is_proved = can_search};
 }
 
-RAFTARIUM_ABI_END
-} // namespace check
+} // namespace check::inline abi

@@ -12,8 +12,7 @@
 #include "raft/check/linearizability.h"
 #include "raft/sim/world.h"
 
-namespace check {
-RAFTARIUM_ABI_BEGIN
+namespace check::inline abi {
 
 struct WrongAnswer {
     sim::ClientEvent answer;
@@ -65,5 +64,4 @@ class ClientMonitor {
     std::optional<WrongAnswer> wrong_answer_;
 };
 
-RAFTARIUM_ABI_END
-} // namespace check
+} // namespace check::inline abi

@@ -11,8 +11,7 @@
 #include "raft/core/membership.h"
 #include "raft/sim/logs.h"
 
-namespace check {
-RAFTARIUM_ABI_BEGIN
+namespace check::inline abi {
 namespace {
 
 using raft::Index;
@@ -415,5 +414,4 @@ std::vector<Takeover> find_loss(const sim::World& world, const sim::EntryId& ent
     return {};
 }
 
-RAFTARIUM_ABI_END
-} // namespace check
+} // namespace check::inline abi

@@ -10,8 +10,7 @@
 
 #include "raft/sim/world.h"
 
-namespace check {
-RAFTARIUM_ABI_BEGIN
+namespace check::inline abi {
 
 // A node that could win an election without the entry.
 struct Threat {
@@ -49,5 +48,4 @@ struct Takeover {
 // Returns none if it finds none in 3000 states, which proves nothing.
 std::vector<Takeover> find_loss(const sim::World& world, const sim::EntryId& entry);
 
-RAFTARIUM_ABI_END
-} // namespace check
+} // namespace check::inline abi

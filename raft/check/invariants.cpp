@@ -11,8 +11,7 @@
 #include "raft/sim/capabilities.h"
 #include "raft/sim/imported_trace.h"
 
-namespace check {
-RAFTARIUM_ABI_BEGIN
+namespace check::inline abi {
 namespace {
 
 using raft::Entry;
@@ -587,5 +586,4 @@ void Monitor::check_later_leaders(const Context& context, const Node& node, Inde
     }
 }
 
-RAFTARIUM_ABI_END
-} // namespace check
+} // namespace check::inline abi

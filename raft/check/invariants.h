@@ -17,8 +17,7 @@
 #include "raft/sim/trace.h"
 #include "raft/sim/world.h"
 
-namespace check {
-RAFTARIUM_ABI_BEGIN
+namespace check::inline abi {
 
 // All entries ever committed, with the term and the node of their first commit. Copies share the entries.
 class CommittedLog {
@@ -230,5 +229,4 @@ class Monitor {
     std::array<std::uint8_t, kPropertyIds.size()> counts_{}; // violations and suspicions of each property
 };
 
-RAFTARIUM_ABI_END
-} // namespace check
+} // namespace check::inline abi

@@ -5,8 +5,7 @@
 
 #include "raft/check/invariants.h"
 
-namespace check {
-RAFTARIUM_ABI_BEGIN
+namespace check::inline abi {
 namespace {
 
 // Returns whether this event of the node caused the violation.
@@ -53,5 +52,4 @@ void Monitor::attribute_violations(const sim::TraceEvent& event) {
     });
 }
 
-RAFTARIUM_ABI_END
-} // namespace check
+} // namespace check::inline abi

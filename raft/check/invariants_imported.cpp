@@ -7,8 +7,7 @@
 #include "raft/check/trace_evidence.h"
 #include "raft/sim/capabilities.h"
 
-namespace check {
-RAFTARIUM_ABI_BEGIN
+namespace check::inline abi {
 
 void Monitor::check_reported_event(const sim::World& world, const sim::TraceEvent& event) {
     const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
@@ -92,5 +91,4 @@ bool Monitor::is_suspected(Property property) const {
     return std::ranges::count(suspicions_, property, &Violation::property) > 0;
 }
 
-RAFTARIUM_ABI_END
-} // namespace check
+} // namespace check::inline abi

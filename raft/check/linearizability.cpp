@@ -9,8 +9,7 @@
 
 #include "raft/core/state_machine.h"
 
-namespace check {
-RAFTARIUM_ABI_BEGIN
+namespace check::inline abi {
 namespace {
 
 constexpr std::size_t kMaxStates = 200'000;
@@ -141,5 +140,4 @@ SearchResult search_order(std::span<const Operation> operations, std::int64_t in
     return Search(operations, initial).find_order();
 }
 
-RAFTARIUM_ABI_END
-} // namespace check
+} // namespace check::inline abi

@@ -11,8 +11,7 @@
 #include "raft/core/types.h"
 #include "raft/sim/trace.h"
 
-namespace check {
-RAFTARIUM_ABI_BEGIN
+namespace check::inline abi {
 
 inline constexpr std::uint64_t kNotAnswered = std::numeric_limits<std::uint64_t>::max();
 
@@ -62,5 +61,4 @@ inline bool is_linearizable(std::span<const Operation> operations, std::int64_t 
     return search_order(operations, initial) != SearchResult::Impossible;
 }
 
-RAFTARIUM_ABI_END
-} // namespace check
+} // namespace check::inline abi

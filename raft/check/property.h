@@ -9,8 +9,7 @@
 #include "raft/core/types.h"
 #include "raft/sim/time.h"
 
-namespace check {
-RAFTARIUM_ABI_BEGIN
+namespace check::inline abi {
 
 using raft::NodeId;
 
@@ -119,5 +118,4 @@ constexpr std::string_view id_of(const Violation& violation) {
     return violation.erased ? "vote_erased" : id_of(violation.property);
 }
 
-RAFTARIUM_ABI_END
-} // namespace check
+} // namespace check::inline abi

@@ -5,8 +5,7 @@
 #include <optional>
 #include <variant>
 
-namespace check {
-RAFTARIUM_ABI_BEGIN
+namespace check::inline abi {
 namespace {
 
 using raft::NodeId;
@@ -218,5 +217,4 @@ bool breaks_lease(const sim::Config& config, const sim::Input& input) {
            config.options.extensions.contains(raft::Rule::ReadByLease);
 }
 
-RAFTARIUM_ABI_END
-} // namespace check
+} // namespace check::inline abi

@@ -12,8 +12,7 @@
 #include "raft/sim/random.h"
 #include "raft/sim/time.h"
 
-namespace check {
-RAFTARIUM_ABI_BEGIN
+namespace check::inline abi {
 
 // Compilers evaluate the arguments of a call in different orders, so draw at most once among them.
 class Dice {
@@ -59,5 +58,4 @@ class InputMix {
 // Returns whether the input acts like a clock that runs faster than the cluster's leases allow.
 bool breaks_lease(const sim::Config& config, const sim::Input& input);
 
-RAFTARIUM_ABI_END
-} // namespace check
+} // namespace check::inline abi

@@ -12,8 +12,7 @@
 #include "raft/sim/lease.h"
 #include "raft/sim/world.h"
 
-namespace check {
-RAFTARIUM_ABI_BEGIN
+namespace check::inline abi {
 namespace {
 
 using raft::NodeId;
@@ -247,5 +246,4 @@ Schedule random_schedule(std::uint64_t seed, raft::RuleSet disabled_rules) {
     return schedule;
 }
 
-RAFTARIUM_ABI_END
-} // namespace check
+} // namespace check::inline abi

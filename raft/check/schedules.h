@@ -9,8 +9,7 @@
 #include "raft/sim/input.h"
 #include "raft/sim/time.h"
 
-namespace check {
-RAFTARIUM_ABI_BEGIN
+namespace check::inline abi {
 
 // The client that sends a request in the calm phase. No other client of a schedule has this number.
 inline constexpr raft::ClientId kCalmClient = 900;
@@ -31,5 +30,4 @@ struct Schedule {
 // random times, or in manual mode.
 Schedule random_schedule(std::uint64_t seed, raft::RuleSet disabled_rules = {});
 
-RAFTARIUM_ABI_END
-} // namespace check
+} // namespace check::inline abi

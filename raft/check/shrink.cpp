@@ -10,8 +10,7 @@
 
 #include "raft/sim/input_fields.h"
 
-namespace check {
-RAFTARIUM_ABI_BEGIN
+namespace check::inline abi {
 namespace {
 
 using raft::NodeId;
@@ -288,5 +287,4 @@ std::optional<ShrinkResult> shrink(const Schedule& schedule, int max_trials) {
     return Shrinker(start, *finding, max_trials).run();
 }
 
-RAFTARIUM_ABI_END
-} // namespace check
+} // namespace check::inline abi

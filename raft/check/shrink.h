@@ -8,8 +8,7 @@
 #include "raft/check/schedules.h"
 #include "raft/check/trial.h"
 
-namespace check {
-RAFTARIUM_ABI_BEGIN
+namespace check::inline abi {
 
 struct ScheduleSearch {
     struct Failure {
@@ -42,5 +41,4 @@ struct ShrinkResult {
 // too is shrunk with all rules.
 std::optional<ShrinkResult> shrink(const Schedule& schedule, int max_trials = 3000);
 
-RAFTARIUM_ABI_END
-} // namespace check
+} // namespace check::inline abi

@@ -8,8 +8,7 @@
 #include "raft/sim/capabilities.h"
 #include "raft/sim/imported_trace.h"
 
-namespace check {
-RAFTARIUM_ABI_BEGIN
+namespace check::inline abi {
 namespace {
 
 using detail::Evidence;
@@ -235,11 +234,9 @@ bool may_be_stored_unreported(const sim::World& world, raft::Index index, const 
     return is_quorum(holders);
 }
 
-RAFTARIUM_ABI_END
-} // namespace check
+} // namespace check::inline abi
 
-namespace check::detail {
-RAFTARIUM_ABI_BEGIN
+namespace check::inline abi::detail {
 
 bool may_be_snapshot(const Violation& violation, const sim::World& world) {
     const auto may_be_replaced = [&](NodeId node, const raft::Entry& entry) {
@@ -309,5 +306,4 @@ Evidence weigh(const Violation& violation, const sim::World& world,
     }
 }
 
-RAFTARIUM_ABI_END
-} // namespace check::detail
+} // namespace check::inline abi::detail

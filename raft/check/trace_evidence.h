@@ -6,8 +6,7 @@
 #include "raft/check/property.h"
 #include "raft/sim/world.h"
 
-namespace check {
-RAFTARIUM_ABI_BEGIN
+namespace check::inline abi {
 
 // Returns whether a run has the facts that are needed to check the property. A simulated run has them all.
 bool can_judge(Property property, const sim::Config& config);
@@ -23,11 +22,9 @@ bool is_log_up_to_date(const sim::World& world, NodeId node);
 bool may_be_stored_unreported(const sim::World& world, raft::Index index, const raft::Entry& entry,
                               raft::NodeSet holders, const std::function<bool(raft::NodeSet)>& is_quorum);
 
-RAFTARIUM_ABI_END
-} // namespace check
+} // namespace check::inline abi
 
-namespace check::detail {
-RAFTARIUM_ABI_BEGIN
+namespace check::inline abi::detail {
 
 enum class Evidence : std::uint8_t {
     Conclusive,
@@ -42,5 +39,4 @@ bool may_be_snapshot(const Violation& violation, const sim::World& world);
 Evidence weigh(const Violation& violation, const sim::World& world,
                const std::function<bool(raft::NodeSet)>& is_quorum);
 
-RAFTARIUM_ABI_END
-} // namespace check::detail
+} // namespace check::inline abi::detail

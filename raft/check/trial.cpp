@@ -7,8 +7,7 @@
 
 #include "raft/core/state_machine.h"
 
-namespace check {
-RAFTARIUM_ABI_BEGIN
+namespace check::inline abi {
 namespace {
 
 // These limits include a margin: in 30,000 schedules the worst run had 13 elections, and 18 messages besides
@@ -151,5 +150,4 @@ std::optional<Finding> find_failure(const Schedule& schedule, const Trial& trial
     return std::nullopt;
 }
 
-RAFTARIUM_ABI_END
-} // namespace check
+} // namespace check::inline abi

@@ -11,8 +11,7 @@
 #include "raft/check/verdict.h"
 #include "raft/sim/world.h"
 
-namespace check {
-RAFTARIUM_ABI_BEGIN
+namespace check::inline abi {
 
 // The finding that the answers to clients do not fit a single register.
 inline constexpr std::string_view kNotLinearizable = "not_linearizable";
@@ -60,5 +59,4 @@ Trial play(const Schedule& schedule, sim::Listener listener = {});
 // liveness. Schedules in manual mode have fewer requirements, because nothing happens there by itself.
 std::optional<Finding> find_failure(const Schedule& schedule, const Trial& trial);
 
-RAFTARIUM_ABI_END
-} // namespace check
+} // namespace check::inline abi

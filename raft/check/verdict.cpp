@@ -5,8 +5,7 @@
 #include "raft/sim/capabilities.h"
 #include "raft/sim/imported_trace.h"
 
-namespace check {
-RAFTARIUM_ABI_BEGIN
+namespace check::inline abi {
 
 Status Verdict::status_of(Property property) const {
     if (std::ranges::count(violations, property, &Violation::property) > 0) return Status::Violated;
@@ -41,5 +40,4 @@ Verdict verdict_of(const Monitor& nodes, const ClientMonitor& clients, const sim
     return verdict;
 }
 
-RAFTARIUM_ABI_END
-} // namespace check
+} // namespace check::inline abi

@@ -7,8 +7,7 @@
 #include "raft/check/client_monitor.h"
 #include "raft/check/invariants.h"
 
-namespace check {
-RAFTARIUM_ABI_BEGIN
+namespace check::inline abi {
 
 // Holds means that no event of this run violated it. That says nothing about other runs.
 enum class Status : std::uint8_t { Holds, Violated, Unknown };
@@ -54,5 +53,4 @@ class Judge {
     ClientMonitor clients_;
 };
 
-RAFTARIUM_ABI_END
-} // namespace check
+} // namespace check::inline abi

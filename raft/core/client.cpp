@@ -8,8 +8,7 @@
 #include "raft/core/message.h"
 #include "raft/core/replication.h"
 
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 namespace {
 
 // --- Requests that go through the log ---
@@ -359,5 +358,4 @@ void refuse_reads(Node& node, Effects& out) {
     out.refusal = refusal;
 }
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

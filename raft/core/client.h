@@ -3,8 +3,7 @@
 
 #include "raft/core/node.h"
 
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 
 // --- Requests that go through the log ---
 
@@ -63,5 +62,4 @@ bool has_committed_own_entry(const Node& leader);
 // to date.
 bool trusts_lease(const Node& leader);
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

@@ -7,8 +7,7 @@
 #include "raft/core/membership.h"
 #include "raft/core/replication.h"
 
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 namespace {
 
 void send_snapshot_reply(const Node& node, NodeId to, Index match_index, Effects& out) {
@@ -124,5 +123,4 @@ void handle(Node& node, const Message& message, const InstallSnapshotReply& repl
     if (should_send_remaining_entries(node, message.from)) send_append_entries(node, message.from, out);
 }
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

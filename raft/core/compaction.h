@@ -4,8 +4,7 @@
 
 #include "raft/core/node.h"
 
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 
 // Takes a snapshot up to last_applied, unless the current snapshot already covers that index.
 void take_snapshot(Node& node, Effects& out);
@@ -16,5 +15,4 @@ void send_snapshot(Node& node, NodeId to, Effects& out);
 void handle(Node& node, const Message& message, const InstallSnapshot& request, Effects& out);
 void handle(Node& node, const Message& message, const InstallSnapshotReply& reply, Effects& out);
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

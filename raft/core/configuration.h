@@ -8,8 +8,7 @@
 
 #include "raft/core/types.h"
 
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 
 // A set of nodes, with one bit per node.
 class NodeSet {
@@ -110,5 +109,4 @@ constexpr Configuration configuration_of(const Command& command) {
             NodeSet(static_cast<std::uint16_t>(command.number >> 16))};
 }
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

@@ -13,8 +13,7 @@
 #include "raft/core/message.h"
 #include "raft/core/rules.h"
 
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 
 // A node has one timer: the heartbeat timer on a leader, the election timer otherwise. The caller knows the ranges and
 // picks the timeout.
@@ -243,5 +242,4 @@ class Effects {
     std::vector<Judgement> ignored_judgements_; // their judgements, if events are recorded
 };
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

@@ -7,8 +7,7 @@
 #include "raft/core/client.h"
 #include "raft/core/replication.h"
 
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 namespace {
 
 // --- Terms and votes ---
@@ -312,5 +311,4 @@ bool step_down_without_quorum(Node& node, Effects& out) {
     return true;
 }
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

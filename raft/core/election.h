@@ -5,8 +5,7 @@
 
 #include "raft/core/node.h"
 
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 
 // Starts an election, after an election timeout or on TimeoutNow from the leader.
 void start_election(Node& node, Effects& out, bool leadership_transfer = false);
@@ -39,5 +38,4 @@ bool disregards_candidate(const Node& node, const Received& event, Effects& out)
 // majority has replied since the previous check. Returns whether it stepped down.
 bool step_down_without_quorum(Node& node, Effects& out);
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

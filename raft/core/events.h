@@ -16,8 +16,7 @@
 #include "raft/core/rules.h"
 #include "raft/core/types.h"
 
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 
 // --- Event kinds and their properties ---
 
@@ -351,5 +350,4 @@ struct NodeEvent {
     std::optional<Rule> lasting_obstacle;
 };
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

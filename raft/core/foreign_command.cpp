@@ -4,8 +4,7 @@
 #include <array>
 #include <cstdint>
 
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 namespace {
 
 // The last byte of a truncated text. It is unambiguous because stored texts contain no control characters.
@@ -66,5 +65,4 @@ RequestNumber foreign_command_hash(std::string_view text) {
     return std::max<RequestNumber>(hash, 1);
 }
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

@@ -8,8 +8,7 @@
 
 #include "raft/core/types.h"
 
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 
 // The number of UTF-8 bytes that are stored. A longer text keeps one byte less, followed by a truncation marker.
 inline constexpr std::size_t kMaxForeignCommandBytes = 8;
@@ -39,5 +38,4 @@ constexpr bool may_be_same(const Entry& a, const Entry& b) {
 // Returns a hash that distinguishes texts with the same stored prefix, or 0 if the text is stored in full.
 RequestNumber foreign_command_hash(std::string_view text);
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

@@ -5,10 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "raft/core/abi.h"
-
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 
 // Returns the texts of the items with the separator between them. `to_text` is a function or a pointer to a member.
 template <class Items, class ToText = std::identity>
@@ -23,5 +20,4 @@ std::string join(const Items& items, std::string_view separator, ToText to_text 
     return text;
 }
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

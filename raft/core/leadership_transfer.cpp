@@ -5,8 +5,7 @@
 #include "raft/core/membership.h"
 #include "raft/core/replication.h"
 
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 
 void transfer_leadership(Node& node, const TransferRequested& request, Effects& out) {
     if (node.role != Role::Leader || request.to == node.id || !node.configuration.contains(request.to)) return;
@@ -68,5 +67,4 @@ void handle(Node& node, const Message& message, const TimeoutNow&, Effects& out)
     start_election(node, out, true);
 }
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

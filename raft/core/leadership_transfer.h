@@ -5,8 +5,7 @@
 
 #include "raft/core/node.h"
 
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 
 // Starts a transfer. A new request replaces a transfer in progress.
 void transfer_leadership(Node& node, const TransferRequested& request, Effects& out);
@@ -25,5 +24,4 @@ bool is_transfer_election(const Message& message, const RequestVote& request, Ef
 
 void handle(Node& node, const Message& message, const TimeoutNow& request, Effects& out);
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

@@ -2,8 +2,7 @@
 
 #include <algorithm>
 
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 namespace {
 
 bool same_entries(const EntryRange& a, const EntryRange& b) {
@@ -211,5 +210,4 @@ void LogMemory::add(const LogChunk* chunk) {
         chunk = chunk->previous();
 }
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

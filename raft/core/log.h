@@ -13,8 +13,7 @@
 
 #include "raft/core/types.h"
 
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 
 // --- Chunks ---
 
@@ -329,5 +328,4 @@ class LogMemory {
     std::set<const LogChunk*> counted_;
 };
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

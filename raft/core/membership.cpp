@@ -7,8 +7,7 @@
 #include "raft/core/election.h"
 #include "raft/core/replication.h"
 
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 namespace {
 
 void append_configuration(Node& node, const Configuration& configuration, Effects& out) {
@@ -231,5 +230,4 @@ void adopt_appended_configuration(Node& node, Index first) {
     node.configuration_index = found;
 }
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

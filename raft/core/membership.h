@@ -3,8 +3,7 @@
 
 #include "raft/core/node.h"
 
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 
 // Starts a membership change. The leader continues it whenever more entries are stored or committed.
 void change_members(Node& node, const MembershipChangeRequested& request, Effects& out);
@@ -33,5 +32,4 @@ void refresh_configuration(Node& node);
 // Like refresh_configuration, but reads only the newly appended entries from `first` on.
 void adopt_appended_configuration(Node& node, Index first);
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

@@ -15,8 +15,7 @@
 #include "raft/core/state_machine.h"
 #include "raft/core/types.h"
 
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 
 // --- Messages ---
 
@@ -323,5 +322,4 @@ inline ClientId client_of(const Message& message) {
         message.body);
 }
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

@@ -12,8 +12,7 @@
 
 #include "raft/core/rules.h"
 
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 
 enum class Mistake : std::uint8_t {
     AppendEntriesClearsVote,
@@ -181,5 +180,4 @@ class MistakeSet {
     std::uint32_t bits_ = 0;
 };
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

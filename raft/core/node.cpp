@@ -10,8 +10,7 @@
 #include "raft/core/membership.h"
 #include "raft/core/replication.h"
 
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 namespace {
 
 void handle(Node&, const Message&, const ClientReply&, Effects&) {
@@ -176,5 +175,4 @@ Node resume_from(const Disk& disk, NodeId id, const Options& options, const Vola
     return node;
 }
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

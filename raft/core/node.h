@@ -15,8 +15,7 @@
 #include "raft/core/state_machine.h"
 #include "raft/core/types.h"
 
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 
 // When a leader sends new entries. Both are valid Raft; most systems send them at once.
 enum class Replicate : std::uint8_t { Heartbeat, AtOnce };
@@ -326,5 +325,4 @@ inline bool is_on_disk(const Node& node, const Disk& disk) {
            node.snapshot == disk.snapshot;
 }
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

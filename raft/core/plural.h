@@ -5,10 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "raft/core/abi.h"
-
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 
 // Returns the count and its noun: "1 line", "2 lines". Pass `plural` unless it is the singular with an "s".
 std::string pluralize(std::integral auto count, std::string_view singular, std::string_view plural = {}) {
@@ -18,5 +15,4 @@ std::string pluralize(std::integral auto count, std::string_view singular, std::
     return number + std::string(plural);
 }
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

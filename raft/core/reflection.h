@@ -9,10 +9,7 @@
 #include <string_view>
 #include <type_traits>
 
-#include "raft/core/abi.h"
-
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 
 // Names of enum values, for files and translations. Each enum has a function that switches over its values, so the
 // compiler reports a missing name and reordering the values cannot mix up the names.
@@ -55,5 +52,4 @@ struct Overloaded : Cases... {
 template <class... Cases>
 Overloaded(Cases...) -> Overloaded<Cases...>;
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

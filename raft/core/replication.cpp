@@ -11,8 +11,7 @@
 #include "raft/core/leadership_transfer.h"
 #include "raft/core/membership.h"
 
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 namespace {
 
 [[gnu::always_inline]] inline void send_reply(const Node& node, NodeId to, const AppendEntriesReply& body,
@@ -446,5 +445,4 @@ void apply_committed(Node& node, Effects& out) {
         take_snapshot(node, out);
 }
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

@@ -3,8 +3,7 @@
 
 #include "raft/core/node.h"
 
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 
 // Returns whether the follower lacks entries and gets them now rather than with the next heartbeat.
 inline bool should_send_remaining_entries(const Node& leader, NodeId follower) {
@@ -55,5 +54,4 @@ void apply_committed(Node& node, Effects& out);
 // it. Each message that a paused follower missed repeats all earlier entries, so comparing would take quadratic time.
 std::size_t count_shared_entries(const Log& log, const AppendEntries& request);
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

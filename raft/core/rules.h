@@ -10,10 +10,7 @@
 #include <optional>
 #include <string_view>
 
-#include "raft/core/abi.h"
-
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 
 enum class Rule : std::uint8_t {
     StepDownOnHigherTerm,
@@ -254,5 +251,4 @@ class RuleSet {
 // The membership change rules that can be disabled.
 inline constexpr RuleSet kMembershipGuards{Rule::ChangeOneAtATime, Rule::CommitBeforeChange, Rule::CatchUpBeforeVoting};
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

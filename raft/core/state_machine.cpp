@@ -3,8 +3,7 @@
 #include <algorithm>
 #include <cassert>
 
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 namespace {
 
 std::int64_t value_after(std::int64_t value, const Command& command) {
@@ -63,5 +62,4 @@ bool operator==(const Snapshot& a, const Snapshot& b) {
     return a && b && a.last_index() == b.last_index() && a.last_term() == b.last_term() && a.machine() == b.machine();
 }
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

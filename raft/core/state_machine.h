@@ -9,8 +9,7 @@
 #include "raft/core/log.h"
 #include "raft/core/types.h"
 
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 
 // The newest request of a client that was applied, and its answer.
 struct ClientSession {
@@ -77,5 +76,4 @@ class Snapshot {
     std::shared_ptr<const Data> data_;
 };
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

@@ -4,10 +4,7 @@
 #include <compare>
 #include <cstdint>
 
-#include "raft/core/abi.h"
-
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 
 // Terms act as Raft's logical clock (§5.1). 0 is "before any election".
 using Term = std::uint64_t;
@@ -81,5 +78,4 @@ constexpr int majority_of(int nodes) {
     return nodes / 2 + 1;
 }
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

@@ -1,7 +1,6 @@
 #include "raft/core/utf8.h"
 
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 namespace {
 
 // Returns the length in bytes of a character that begins with this byte, or 0 if it is not a valid first byte.
@@ -51,5 +50,4 @@ void append_character(std::string& text, char32_t code) {
     }
 }
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

@@ -5,10 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "raft/core/abi.h"
-
-namespace raft {
-RAFTARIUM_ABI_BEGIN
+namespace raft::inline abi {
 
 inline constexpr char32_t kReplacementCharacter = 0xFFFD;
 
@@ -22,5 +19,4 @@ Character first_character(std::string_view text);
 
 void append_character(std::string& text, char32_t code);
 
-RAFTARIUM_ABI_END
-} // namespace raft
+} // namespace raft::inline abi

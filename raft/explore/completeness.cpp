@@ -2,8 +2,7 @@
 
 #include <algorithm>
 
-namespace explore {
-RAFTARIUM_ABI_BEGIN
+namespace explore::inline abi {
 namespace {
 
 using raft::Rule;
@@ -139,5 +138,4 @@ std::optional<ProofGap> proof_gap_of(const SearchTask& task) {
     return std::nullopt;
 }
 
-RAFTARIUM_ABI_END
-} // namespace explore
+} // namespace explore::inline abi

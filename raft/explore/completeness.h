@@ -7,8 +7,7 @@
 
 #include "raft/explore/search.h"
 
-namespace explore {
-RAFTARIUM_ABI_BEGIN
+namespace explore::inline abi {
 
 // Why a search that finds nothing is no proof.
 enum class ProofGap : std::uint8_t {
@@ -22,5 +21,4 @@ enum class ProofGap : std::uint8_t {
 // Returns nullopt if a search with the complete network model covers every run of the task.
 std::optional<ProofGap> proof_gap_of(const SearchTask& task);
 
-RAFTARIUM_ABI_END
-} // namespace explore
+} // namespace explore::inline abi

@@ -7,8 +7,7 @@
 #include "raft/explore/story.h"
 #include "raft/sim/cursor.h"
 
-namespace explore {
-RAFTARIUM_ABI_BEGIN
+namespace explore::inline abi {
 namespace {
 
 constexpr std::uint64_t kWorkPerTurn = 10'000;
@@ -351,5 +350,4 @@ std::vector<Coverage> Explorer::coverage() const {
     return widest;
 }
 
-RAFTARIUM_ABI_END
-} // namespace explore
+} // namespace explore::inline abi

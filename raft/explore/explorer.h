@@ -11,8 +11,7 @@
 #include "raft/explore/search.h"
 #include "raft/file/scenario/scenario.h"
 
-namespace explore {
-RAFTARIUM_ABI_BEGIN
+namespace explore::inline abi {
 
 class StallSearch;
 
@@ -129,5 +128,4 @@ class Explorer {
     Status status_ = Status::Running;
 };
 
-RAFTARIUM_ABI_END
-} // namespace explore
+} // namespace explore::inline abi

@@ -2,8 +2,7 @@
 
 #include <algorithm>
 
-namespace explore {
-RAFTARIUM_ABI_BEGIN
+namespace explore::inline abi {
 
 std::vector<Flaw> all_flaws() {
     std::vector<Flaw> flaws;
@@ -94,5 +93,4 @@ std::vector<sim::TimedInput> without_storage_faults(std::vector<sim::TimedInput>
     return inputs;
 }
 
-RAFTARIUM_ABI_END
-} // namespace explore
+} // namespace explore::inline abi

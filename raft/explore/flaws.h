@@ -9,8 +9,7 @@
 #include "raft/sim/config.h"
 #include "raft/sim/input.h"
 
-namespace explore {
-RAFTARIUM_ABI_BEGIN
+namespace explore::inline abi {
 
 // A Rule here is a disabled rule, and must satisfy raft::can_be_disabled.
 using Flaw = std::variant<raft::Rule, raft::Mistake, sim::StorageFault>;
@@ -49,5 +48,4 @@ sim::Config with_flaws(sim::Config config, const Flaws& flaws);
 // Returns the inputs with every storage fault replaced by an ordinary restart.
 std::vector<sim::TimedInput> without_storage_faults(std::vector<sim::TimedInput> inputs);
 
-RAFTARIUM_ABI_END
-} // namespace explore
+} // namespace explore::inline abi

@@ -5,8 +5,7 @@
 #include "raft/explore/retries.h"
 #include "raft/sim/logs.h"
 
-namespace explore {
-RAFTARIUM_ABI_BEGIN
+namespace explore::inline abi {
 
 bool is_deliverable(const sim::InFlight& in_flight) {
     return !in_flight.lost && in_flight.message.from != raft::kClientSide && in_flight.message.to != raft::kClientSide;
@@ -129,5 +128,4 @@ bool is_delivered_again(std::span<const Move> moves, std::size_t i) {
     return is_same_delivery(moves[i]) && std::ranges::any_of(moves.subspan(i + 1), is_same_delivery);
 }
 
-RAFTARIUM_ABI_END
-} // namespace explore
+} // namespace explore::inline abi

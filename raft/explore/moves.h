@@ -8,8 +8,7 @@
 
 #include "raft/sim/world.h"
 
-namespace explore {
-RAFTARIUM_ABI_BEGIN
+namespace explore::inline abi {
 
 using raft::NodeId;
 
@@ -86,5 +85,4 @@ void take_control(MovePlayer& player, bool keeps_network, sim::Listener listener
 // Returns whether a later move delivers the message of move `i` again.
 bool is_delivered_again(std::span<const Move> moves, std::size_t i);
 
-RAFTARIUM_ABI_END
-} // namespace explore
+} // namespace explore::inline abi

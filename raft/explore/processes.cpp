@@ -5,8 +5,7 @@
 #include "raft/core/client.h"
 #include "raft/explore/retries.h"
 
-namespace explore {
-RAFTARIUM_ABI_BEGIN
+namespace explore::inline abi {
 namespace {
 
 // The client that sends all reads. Its id is above those of real clients.
@@ -308,5 +307,4 @@ std::size_t Processes::bytes() const {
            transitions_.size() * (sizeof(Transition) + 32) + transition_ids_.bytes();
 }
 
-RAFTARIUM_ABI_END
-} // namespace explore
+} // namespace explore::inline abi

@@ -8,8 +8,7 @@
 #include "raft/explore/search.h"
 #include "raft/explore/tables.h"
 
-namespace explore {
-RAFTARIUM_ABI_BEGIN
+namespace explore::inline abi {
 
 using ProcessId = std::uint32_t;
 using MessageKey = std::uint32_t;
@@ -97,5 +96,4 @@ class Processes {
     Memo transition_ids_;
 };
 
-RAFTARIUM_ABI_END
-} // namespace explore
+} // namespace explore::inline abi

@@ -5,8 +5,7 @@
 
 #include "raft/sim/world.h"
 
-namespace explore::detail {
-RAFTARIUM_ABI_BEGIN
+namespace explore::inline abi::detail {
 
 // Returns the first client that waits for an answer and may send its request again to this node, or nullptr.
 inline const sim::Client* client_retrying_at(const sim::World& world, raft::NodeId node) {
@@ -19,5 +18,4 @@ inline const sim::Client* client_retrying_at(const sim::World& world, raft::Node
     return found == world.clients.end() ? nullptr : &*found;
 }
 
-RAFTARIUM_ABI_END
-} // namespace explore::detail
+} // namespace explore::inline abi::detail

@@ -4,8 +4,7 @@
 
 #include "raft/sim/logs.h"
 
-namespace explore {
-RAFTARIUM_ABI_BEGIN
+namespace explore::inline abi {
 namespace {
 
 // Ignores the members that a configuration names, so that a record needs no new logs when the nodes are renamed.
@@ -129,5 +128,4 @@ bool violates_log_matching(const raft::Log& a, const raft::Log& b) {
     return false;
 }
 
-RAFTARIUM_ABI_END
-} // namespace explore
+} // namespace explore::inline abi

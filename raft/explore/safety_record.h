@@ -6,8 +6,7 @@
 
 #include "raft/explore/processes.h"
 
-namespace explore {
-RAFTARIUM_ABI_BEGIN
+namespace explore::inline abi {
 
 struct SafetyRecord {
     struct Election {
@@ -41,5 +40,4 @@ struct SafetyRecord {
 // Returns whether two logs violate Log Matching.
 bool violates_log_matching(const raft::Log& a, const raft::Log& b);
 
-RAFTARIUM_ABI_END
-} // namespace explore
+} // namespace explore::inline abi

@@ -5,8 +5,7 @@
 #include "raft/explore/state_search.h"
 #include "raft/explore/world_search.h"
 
-namespace explore {
-RAFTARIUM_ABI_BEGIN
+namespace explore::inline abi {
 namespace {
 
 // Visits a goal and all its parts, and adds what they need to `traits`.
@@ -161,5 +160,4 @@ void add_local_moves(const SearchTask& task, const GoalTraits& goal, const raft:
     }
 }
 
-RAFTARIUM_ABI_END
-} // namespace explore
+} // namespace explore::inline abi

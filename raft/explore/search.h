@@ -8,8 +8,7 @@
 #include "raft/explore/moves.h"
 #include "raft/lesson/condition.h"
 
-namespace explore {
-RAFTARIUM_ABI_BEGIN
+namespace explore::inline abi {
 
 // A move that would exceed a bound is not made.
 struct Bounds {
@@ -107,5 +106,4 @@ GoalTraits traits_of(const std::optional<lesson::Condition>& goal);
 void add_local_moves(const SearchTask& task, const GoalTraits& goal, const raft::Node& node, bool is_up,
                      std::vector<Move>& moves);
 
-RAFTARIUM_ABI_END
-} // namespace explore
+} // namespace explore::inline abi

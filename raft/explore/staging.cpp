@@ -2,8 +2,7 @@
 
 #include <algorithm>
 
-namespace explore {
-RAFTARIUM_ABI_BEGIN
+namespace explore::inline abi {
 namespace {
 
 // What a move did when it was played in the order of the search.
@@ -131,5 +130,4 @@ file::Scenario continued(file::Scenario opening, const MovePlayer& player) {
     return opening;
 }
 
-RAFTARIUM_ABI_END
-} // namespace explore
+} // namespace explore::inline abi

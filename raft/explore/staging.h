@@ -7,8 +7,7 @@
 #include "raft/explore/moves.h"
 #include "raft/file/scenario/scenario.h"
 
-namespace explore {
-RAFTARIUM_ABI_BEGIN
+namespace explore::inline abi {
 
 inline constexpr sim::Time kTimeBetweenMoves = 10 * sim::kMillisecond;
 inline constexpr sim::Time kTimeBetweenSteps = 30 * sim::kMillisecond;
@@ -25,5 +24,4 @@ MovePlayer stage(const sim::World& start, std::span<const Move> moves, Ending en
 // Returns the opening with the player's inputs appended. It ends at the player's time.
 file::Scenario continued(file::Scenario opening, const MovePlayer& player);
 
-RAFTARIUM_ABI_END
-} // namespace explore
+} // namespace explore::inline abi

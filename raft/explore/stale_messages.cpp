@@ -2,8 +2,7 @@
 
 #include <algorithm>
 
-namespace explore {
-RAFTARIUM_ABI_BEGIN
+namespace explore::inline abi {
 
 StaleMessages::StaleMessages(const SearchTask& task, Processes& processes)
     : processes_(processes), max_term_(task.bounds.terms) {
@@ -90,5 +89,4 @@ MessageKey StaleMessages::simplest(MessageKey key, std::span<const raft::Node* c
     return key;
 }
 
-RAFTARIUM_ABI_END
-} // namespace explore
+} // namespace explore::inline abi

@@ -7,8 +7,7 @@
 
 #include "raft/explore/processes.h"
 
-namespace explore {
-RAFTARIUM_ABI_BEGIN
+namespace explore::inline abi {
 
 class StaleMessages {
   public:
@@ -52,5 +51,4 @@ class StaleMessages {
     std::vector<Summary> summaries_;
 };
 
-RAFTARIUM_ABI_END
-} // namespace explore
+} // namespace explore::inline abi

@@ -6,8 +6,7 @@
 #include "raft/explore/staging.h"
 #include "raft/sim/cursor.h"
 
-namespace explore {
-RAFTARIUM_ABI_BEGIN
+namespace explore::inline abi {
 namespace {
 
 constexpr std::uint64_t kWorkPerTrial = 3000;
@@ -109,5 +108,4 @@ Search::Status StallSearch::advance(std::uint64_t work) {
     return Search::Status::Running;
 }
 
-RAFTARIUM_ABI_END
-} // namespace explore
+} // namespace explore::inline abi

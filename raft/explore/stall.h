@@ -7,8 +7,7 @@
 #include "raft/explore/state_search.h"
 #include "raft/file/scenario/scenario.h"
 
-namespace explore {
-RAFTARIUM_ABI_BEGIN
+namespace explore::inline abi {
 
 enum class Stall : std::uint8_t {
     NoAnswer,         // the last request is never answered
@@ -52,5 +51,4 @@ class StallSearch {
     std::size_t move_count_ = 0;
 };
 
-RAFTARIUM_ABI_END
-} // namespace explore
+} // namespace explore::inline abi

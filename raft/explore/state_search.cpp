@@ -5,8 +5,7 @@
 
 #include "raft/explore/completeness.h"
 
-namespace explore {
-RAFTARIUM_ABI_BEGIN
+namespace explore::inline abi {
 namespace {
 
 constexpr std::uint64_t kWorkPerSimulation = 20;
@@ -407,5 +406,4 @@ std::size_t StateSearch::bytes() const {
            renamed_.bytes() + record_after_.bytes() + record_without_old_terms_.bytes();
 }
 
-RAFTARIUM_ABI_END
-} // namespace explore
+} // namespace explore::inline abi

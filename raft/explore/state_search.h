@@ -7,8 +7,7 @@
 #include "raft/explore/safety_record.h"
 #include "raft/explore/stale_messages.h"
 
-namespace explore {
-RAFTARIUM_ABI_BEGIN
+namespace explore::inline abi {
 
 class StateSearch final : public Search {
   public:
@@ -85,5 +84,4 @@ class StateSearch final : public Search {
     std::array<ProcessId, raft::kMaxNodes> processes_in_goal_world_{};
 };
 
-RAFTARIUM_ABI_END
-} // namespace explore
+} // namespace explore::inline abi

@@ -6,8 +6,7 @@
 #include "raft/explore/flaws.h"
 #include "raft/explore/staging.h"
 
-namespace explore {
-RAFTARIUM_ABI_BEGIN
+namespace explore::inline abi {
 namespace {
 
 // Returns whether the scenario ends like one that shows a stall: with a request and a long wait.
@@ -78,5 +77,4 @@ std::optional<sim::Time> first_departure(const Story& story, const history::Hist
     return std::nullopt;
 }
 
-RAFTARIUM_ABI_END
-} // namespace explore
+} // namespace explore::inline abi

@@ -10,8 +10,7 @@
 #include "raft/history/run.h"
 #include "raft/why/safety/wrong_answer.h"
 
-namespace explore {
-RAFTARIUM_ABI_BEGIN
+namespace explore::inline abi {
 
 // A violation of Figure 3, a wrong answer, a stall, or none of these.
 using Breakage = std::variant<std::monostate, check::Violation, why::WrongAnswer, Stall>;
@@ -33,5 +32,4 @@ file::Scenario repaired(file::Scenario scenario);
 // rule prevents the failure. `correct` must be known as far as the story is.
 std::optional<sim::Time> first_departure(const Story& story, const history::History& correct);
 
-RAFTARIUM_ABI_END
-} // namespace explore
+} // namespace explore::inline abi

@@ -3,8 +3,7 @@
 #include <cstring>
 #include <utility>
 
-namespace explore {
-RAFTARIUM_ABI_BEGIN
+namespace explore::inline abi {
 namespace {
 
 // A record is the parent's position, the length of the state in bytes, and the state as varints.
@@ -110,5 +109,4 @@ std::size_t StateSet::bytes() const {
     return blocks_.size() * kBlockBytes + slots_.size() * sizeof(std::uint64_t) * (grows_soon ? 3 : 1);
 }
 
-RAFTARIUM_ABI_END
-} // namespace explore
+} // namespace explore::inline abi

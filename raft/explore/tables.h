@@ -7,10 +7,7 @@
 #include <span>
 #include <vector>
 
-#include "raft/core/abi.h"
-
-namespace explore {
-RAFTARIUM_ABI_BEGIN
+namespace explore::inline abi {
 
 // The finalizer of SplitMix64 (Steele, Lea and Flood, 2014).
 constexpr std::uint64_t scramble(std::uint64_t x) {
@@ -119,5 +116,4 @@ class StateSet {
     std::uint64_t size_ = 0;
 };
 
-RAFTARIUM_ABI_END
-} // namespace explore
+} // namespace explore::inline abi

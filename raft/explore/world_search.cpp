@@ -4,8 +4,7 @@
 
 #include "raft/explore/processes.h"
 
-namespace explore {
-RAFTARIUM_ABI_BEGIN
+namespace explore::inline abi {
 namespace {
 
 constexpr std::uint64_t kWorkPerMove = 30;
@@ -91,5 +90,4 @@ Search::Status WorldSearch::advance(std::uint64_t work) {
     return status_;
 }
 
-RAFTARIUM_ABI_END
-} // namespace explore
+} // namespace explore::inline abi

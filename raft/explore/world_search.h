@@ -7,8 +7,7 @@
 #include "raft/explore/search.h"
 #include "raft/explore/tables.h"
 
-namespace explore {
-RAFTARIUM_ABI_BEGIN
+namespace explore::inline abi {
 
 class WorldSearch final : public Search {
   public:
@@ -42,5 +41,4 @@ class WorldSearch final : public Search {
     Status status_ = Status::Running;
 };
 
-RAFTARIUM_ABI_END
-} // namespace explore
+} // namespace explore::inline abi

@@ -5,8 +5,7 @@
 
 #include "raft/sim/cursor.h"
 
-namespace history {
-RAFTARIUM_ABI_BEGIN
+namespace history::inline abi {
 namespace {
 
 // Returns a higher number for an event that says more about its step. Only the order of the numbers matters.
@@ -145,5 +144,4 @@ std::vector<JudgedStep> judged_steps(const Run& run, sim::Time after, sim::Time 
     return std::move(collector.steps);
 }
 
-RAFTARIUM_ABI_END
-} // namespace history
+} // namespace history::inline abi

@@ -8,8 +8,7 @@
 #include "raft/core/events.h"
 #include "raft/history/run.h"
 
-namespace history {
-RAFTARIUM_ABI_BEGIN
+namespace history::inline abi {
 
 struct Decision {
     raft::NodeEvent event;     // the step's main effect
@@ -55,5 +54,4 @@ struct JudgedStep {
 // after the time `after`, up to and including `until`.
 std::vector<JudgedStep> judged_steps(const Run& run, sim::Time after, sim::Time until);
 
-RAFTARIUM_ABI_END
-} // namespace history
+} // namespace history::inline abi

@@ -2,8 +2,7 @@
 
 #include <algorithm>
 
-namespace history {
-RAFTARIUM_ABI_BEGIN
+namespace history::inline abi {
 namespace {
 
 // Computes the rows and steps from one to the next.
@@ -161,5 +160,4 @@ std::optional<EventRow> row_before(const Highlights& highlights, sim::Time now, 
     return row;
 }
 
-RAFTARIUM_ABI_END
-} // namespace history
+} // namespace history::inline abi

@@ -9,8 +9,7 @@
 
 #include "raft/history/highlights.h"
 
-namespace history {
-RAFTARIUM_ABI_BEGIN
+namespace history::inline abi {
 
 struct EventRow {
     sim::Time from = 0;    // time of its first event
@@ -43,5 +42,4 @@ RowsAround rows_around(const Highlights& highlights, sim::Time now, std::size_t 
 std::optional<EventRow> row_after(const Highlights& highlights, sim::Time now, const ExpandedRows& expanded);
 std::optional<EventRow> row_before(const Highlights& highlights, sim::Time now, const ExpandedRows& expanded);
 
-RAFTARIUM_ABI_END
-} // namespace history
+} // namespace history::inline abi

@@ -7,8 +7,7 @@
 #include "raft/sim/capabilities.h"
 #include "raft/sim/input_group.h"
 
-namespace history {
-RAFTARIUM_ABI_BEGIN
+namespace history::inline abi {
 namespace {
 
 using raft::NodeEventKind;
@@ -453,5 +452,4 @@ raft::Index Highlights::committed_between(std::size_t first, std::size_t last) c
     return all_[last - 1].committed - (first == 0 ? periods_.all()[0].committed : all_[first - 1].committed);
 }
 
-RAFTARIUM_ABI_END
-} // namespace history
+} // namespace history::inline abi

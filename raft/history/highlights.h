@@ -11,8 +11,7 @@
 #include "raft/history/shared_list.h"
 #include "raft/sim/time.h"
 
-namespace history {
-RAFTARIUM_ABI_BEGIN
+namespace history::inline abi {
 
 // --- The importance of events ---
 
@@ -164,5 +163,4 @@ class Highlights {
     Moment moment_;
 };
 
-RAFTARIUM_ABI_END
-} // namespace history
+} // namespace history::inline abi

@@ -5,8 +5,7 @@
 
 #include "raft/sim/initial_state.h"
 
-namespace history {
-RAFTARIUM_ABI_BEGIN
+namespace history::inline abi {
 namespace {
 
 // Events between two keyframes. Replaying them takes about a millisecond.
@@ -257,5 +256,4 @@ std::vector<const check::Violation*> History::first_violations() const {
     return first;
 }
 
-RAFTARIUM_ABI_END
-} // namespace history
+} // namespace history::inline abi

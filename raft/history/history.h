@@ -21,8 +21,7 @@
 #include "raft/history/stops.h"
 #include "raft/sim/cursor.h"
 
-namespace history {
-RAFTARIUM_ABI_BEGIN
+namespace history::inline abi {
 
 // Identifies a branch. Two branches never have the same identity as long as a copy of it exists. The known past of a
 // branch never changes, so a value computed from the events up to some time stays valid for this identity.
@@ -235,5 +234,4 @@ class History {
     std::unique_ptr<NextMoment> next_moment_;
 };
 
-RAFTARIUM_ABI_END
-} // namespace history
+} // namespace history::inline abi

@@ -6,8 +6,7 @@
 #include "raft/history/record.h"
 #include "raft/sim/cuts.h"
 
-namespace history {
-RAFTARIUM_ABI_BEGIN
+namespace history::inline abi {
 
 ClusterSummary::ClusterSummary(const sim::World& world) : node_count_(world.node_count()) {
     set_links(world);
@@ -137,5 +136,4 @@ void LeadershipPeriods::add_win(const LeadershipPeriod::Win& win, const MomentSu
     won.wins.push_back(win);
 }
 
-RAFTARIUM_ABI_END
-} // namespace history
+} // namespace history::inline abi

@@ -13,8 +13,7 @@
 #include "raft/sim/time.h"
 #include "raft/sim/world.h"
 
-namespace history {
-RAFTARIUM_ABI_BEGIN
+namespace history::inline abi {
 
 // The running leader of the highest term. A paused leader counts.
 struct Leadership {
@@ -114,5 +113,4 @@ class LeadershipPeriods {
     SharedList<sim::Time> lost_leader_; // the times at which the last remaining leader stopped leading
 };
 
-RAFTARIUM_ABI_END
-} // namespace history
+} // namespace history::inline abi

@@ -6,8 +6,7 @@
 #include "raft/history/decision.h"
 #include "raft/sim/capabilities.h"
 
-namespace history {
-RAFTARIUM_ABI_BEGIN
+namespace history::inline abi {
 namespace {
 
 // How far a search goes if it may find nothing.
@@ -216,5 +215,4 @@ std::optional<MessageJourney> journey_of(const Run& run, BranchId branch, sim::M
     return JourneyTracker(run, branch, message).follow();
 }
 
-RAFTARIUM_ABI_END
-} // namespace history
+} // namespace history::inline abi

@@ -6,8 +6,7 @@
 
 #include "raft/history/run.h"
 
-namespace history {
-RAFTARIUM_ABI_BEGIN
+namespace history::inline abi {
 
 // The step in which a node handles a message.
 struct MessageHandling {
@@ -51,5 +50,4 @@ struct MessageJourney {
 // future to reveal. Returns nullopt if the branch has no such message. The branch must have a history.
 std::optional<MessageJourney> journey_of(const Run& run, BranchId branch, sim::MessageId message);
 
-RAFTARIUM_ABI_END
-} // namespace history
+} // namespace history::inline abi

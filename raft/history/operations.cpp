@@ -2,8 +2,7 @@
 
 #include <algorithm>
 
-namespace history {
-RAFTARIUM_ABI_BEGIN
+namespace history::inline abi {
 
 void LogOrder::add(const sim::World& world, const sim::ClientEvent& event) {
     const bool fits_log_order = monitor_.observe(world, event);
@@ -58,5 +57,4 @@ void Operations::add(const sim::World& world, const sim::TraceEvent& event) {
     if (is_unsuccessful && !is_listed) operations.unsuccessful.push_back(index);
 }
 
-RAFTARIUM_ABI_END
-} // namespace history
+} // namespace history::inline abi

@@ -10,8 +10,7 @@
 #include "raft/sim/client.h"
 #include "raft/sim/trace.h"
 
-namespace history {
-RAFTARIUM_ABI_BEGIN
+namespace history::inline abi {
 
 struct Operation {
     sim::Time started = 0;
@@ -87,5 +86,4 @@ class Operations {
     sim::Time searchable_until_ = sim::kNever;
 };
 
-RAFTARIUM_ABI_END
-} // namespace history
+} // namespace history::inline abi

@@ -11,8 +11,7 @@
 #include "raft/sim/membership.h"
 #include "raft/sim/world.h"
 
-namespace history {
-RAFTARIUM_ABI_BEGIN
+namespace history::inline abi {
 namespace {
 
 // Commits within this window are merged, as they are indistinguishable when zoomed out.
@@ -253,5 +252,4 @@ std::uint64_t Outline::message_count(sim::Time from, sim::Time to) const {
     return from < to ? messages_before(to) - messages_before(from) : 0;
 }
 
-RAFTARIUM_ABI_END
-} // namespace history
+} // namespace history::inline abi

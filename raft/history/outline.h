@@ -14,8 +14,7 @@
 #include "raft/sim/time.h"
 #include "raft/sim/trace.h"
 
-namespace history {
-RAFTARIUM_ABI_BEGIN
+namespace history::inline abi {
 
 // An interval during which a node's role and state do not change.
 struct RoleSpan {
@@ -158,5 +157,4 @@ class Outline {
     std::uint64_t sent_count_ = 0;
 };
 
-RAFTARIUM_ABI_END
-} // namespace history
+} // namespace history::inline abi

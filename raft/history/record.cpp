@@ -9,8 +9,7 @@
 #include "raft/sim/network.h"
 #include "raft/sim/world.h"
 
-namespace history {
-RAFTARIUM_ABI_BEGIN
+namespace history::inline abi {
 namespace {
 
 // The words needed for a node event's entry: its term, its client and request, its command (two words), and the result.
@@ -319,5 +318,4 @@ void Page::shrink_to_fit() {
     shrink(inputs_);
 }
 
-RAFTARIUM_ABI_END
-} // namespace history
+} // namespace history::inline abi

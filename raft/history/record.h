@@ -20,8 +20,7 @@
 #include "raft/sim/trace.h"
 #include "raft/sim/world.h"
 
-namespace history {
-RAFTARIUM_ABI_BEGIN
+namespace history::inline abi {
 
 // Contiguous storage for the 64-bit words of a page's records. Unlike a vector, it checks its capacity only once per
 // record and does not zero new space. With millions of records, those would be the main costs of writing.
@@ -217,5 +216,4 @@ class Page {
     std::vector<StoredInput> inputs_;
 };
 
-RAFTARIUM_ABI_END
-} // namespace history
+} // namespace history::inline abi

@@ -6,8 +6,7 @@
 
 #include "raft/history/run.h"
 
-namespace history {
-RAFTARIUM_ABI_BEGIN
+namespace history::inline abi {
 
 inline sim::Cursor replay(const Run& run, BranchTime position) {
     sim::Cursor cursor = run.nearest_cursor(position);
@@ -42,5 +41,4 @@ class WorldAt {
     std::optional<sim::Cursor> replayed_;
 };
 
-RAFTARIUM_ABI_END
-} // namespace history
+} // namespace history::inline abi

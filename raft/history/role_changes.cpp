@@ -2,8 +2,7 @@
 
 #include <algorithm>
 
-namespace history {
-RAFTARIUM_ABI_BEGIN
+namespace history::inline abi {
 
 // Uses the node events and not Record::state: all events of one step carry the state after the whole step.
 void RoleChanges::add(const Page& page, const Record& record) {
@@ -45,5 +44,4 @@ RoleChanges::Win RoleChanges::highest_win(sim::Time at) const {
     return after == wins_.begin() ? Win{} : *std::prev(after);
 }
 
-RAFTARIUM_ABI_END
-} // namespace history
+} // namespace history::inline abi

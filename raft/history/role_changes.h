@@ -11,8 +11,7 @@
 #include "raft/history/shared_list.h"
 #include "raft/sim/time.h"
 
-namespace history {
-RAFTARIUM_ABI_BEGIN
+namespace history::inline abi {
 
 enum class RoleState : std::uint8_t { Follower, Candidate, Leader, Stopped };
 
@@ -58,5 +57,4 @@ class RoleChanges {
     raft::NodeSet initial_leaders_;
 };
 
-RAFTARIUM_ABI_END
-} // namespace history
+} // namespace history::inline abi

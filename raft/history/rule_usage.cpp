@@ -2,8 +2,7 @@
 
 #include <bit>
 
-namespace history {
-RAFTARIUM_ABI_BEGIN
+namespace history::inline abi {
 namespace {
 
 using raft::NodeEventKind;
@@ -90,5 +89,4 @@ RuleUse RuleUses::use_of(raft::Rule rule, std::optional<raft::NodeId> node) cons
     return total;
 }
 
-RAFTARIUM_ABI_END
-} // namespace history
+} // namespace history::inline abi

@@ -14,8 +14,7 @@
 #include "raft/sim/time.h"
 #include "raft/sim/trace.h"
 
-namespace history {
-RAFTARIUM_ABI_BEGIN
+namespace history::inline abi {
 
 // The rules that a node judged in one event: the deciding rule, and those that it passed or ignored first.
 struct JudgedRules {
@@ -66,5 +65,4 @@ class RuleUses {
     std::vector<RuleUse> uses_; // for each node one element per rule
 };
 
-RAFTARIUM_ABI_END
-} // namespace history
+} // namespace history::inline abi

@@ -4,8 +4,7 @@
 #include <cassert>
 #include <iterator>
 
-namespace history {
-RAFTARIUM_ABI_BEGIN
+namespace history::inline abi {
 namespace {
 
 constexpr std::size_t kAllInputsOfBranch = ~std::size_t{0};
@@ -392,5 +391,4 @@ std::optional<Divergence> find_divergence(const Run& run, BranchId first, Branch
     return divergence;
 }
 
-RAFTARIUM_ABI_END
-} // namespace history
+} // namespace history::inline abi

@@ -12,8 +12,7 @@
 #include "raft/history/history.h"
 #include "raft/sim/input.h"
 
-namespace history {
-RAFTARIUM_ABI_BEGIN
+namespace history::inline abi {
 
 // Branches are numbered in the order in which they were created; branch 0 is the one that the run was created with.
 using BranchId = std::size_t;
@@ -189,5 +188,4 @@ struct Divergence {
 // Compares up to and including `until`, as far as both branches are known. nullopt: there is no difference.
 std::optional<Divergence> find_divergence(const Run& run, BranchId first, BranchId second, sim::Time until);
 
-RAFTARIUM_ABI_END
-} // namespace history
+} // namespace history::inline abi

@@ -15,10 +15,7 @@
 #include <utility>
 #include <vector>
 
-#include "raft/core/abi.h"
-
-namespace history {
-RAFTARIUM_ABI_BEGIN
+namespace history::inline abi {
 
 template <class T>
 class SharedList {
@@ -136,5 +133,4 @@ class SharedList {
     std::size_t size_ = 0;
 };
 
-RAFTARIUM_ABI_END
-} // namespace history
+} // namespace history::inline abi

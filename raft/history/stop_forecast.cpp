@@ -4,8 +4,7 @@
 
 #include "raft/history/replay.h"
 
-namespace history {
-RAFTARIUM_ABI_BEGIN
+namespace history::inline abi {
 namespace {
 
 constexpr std::uint64_t kEventsBetweenChecks = 200;
@@ -69,5 +68,4 @@ sim::Time end_of_next_round(const Run& run, BranchTime position) {
     return std::min(end.value_or(cursor.now()), sim::kLatest);
 }
 
-RAFTARIUM_ABI_END
-} // namespace history
+} // namespace history::inline abi

@@ -8,8 +8,7 @@
 
 #include "raft/history/run.h"
 
-namespace history {
-RAFTARIUM_ABI_BEGIN
+namespace history::inline abi {
 
 class StopForecast {
   public:
@@ -42,5 +41,4 @@ class StopForecast {
 // round.
 sim::Time end_of_next_round(const Run& run, BranchTime position);
 
-RAFTARIUM_ABI_END
-} // namespace history
+} // namespace history::inline abi

@@ -4,8 +4,7 @@
 
 #include "raft/history/stops.h"
 
-namespace history {
-RAFTARIUM_ABI_BEGIN
+namespace history::inline abi {
 
 std::size_t Stops::first_after(sim::Position position) const {
     const auto after = std::ranges::upper_bound(events_, position, {}, &StopEvent::position);
@@ -113,5 +112,4 @@ std::vector<std::uint64_t> Stops::events_ending_with(std::size_t last) const {
     return numbers;
 }
 
-RAFTARIUM_ABI_END
-} // namespace history
+} // namespace history::inline abi

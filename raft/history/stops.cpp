@@ -9,8 +9,7 @@
 #include "raft/sim/input_group.h"
 #include "raft/sim/logs.h"
 
-namespace history {
-RAFTARIUM_ABI_BEGIN
+namespace history::inline abi {
 namespace {
 
 using raft::NodeEventKind;
@@ -504,5 +503,4 @@ void Stops::continue_stop(StopEvent& event, sim::Time max_gap) {
     }
 }
 
-RAFTARIUM_ABI_END
-} // namespace history
+} // namespace history::inline abi

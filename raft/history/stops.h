@@ -19,8 +19,7 @@
 #include "raft/history/shared_list.h"
 #include "raft/sim/position.h"
 
-namespace history {
-RAFTARIUM_ABI_BEGIN
+namespace history::inline abi {
 
 // Sorted from least to most important. If a step or a moment has several kinds, the most important one represents it.
 enum class StopKind : std::uint8_t {
@@ -190,5 +189,4 @@ class Stops {
     Context context_;
 };
 
-RAFTARIUM_ABI_END
-} // namespace history
+} // namespace history::inline abi

@@ -7,8 +7,7 @@
 #include "raft/lab/plan.h"
 #include "raft/lesson/field_readers.h"
 
-namespace lab {
-RAFTARIUM_ABI_BEGIN
+namespace lab::inline abi {
 namespace {
 
 using file::Field;
@@ -259,5 +258,4 @@ std::optional<Amount> theory_for(const Experiment& experiment, const Settings& s
     return experiment.formula ? evaluate(*experiment.formula, settings) : std::nullopt;
 }
 
-RAFTARIUM_ABI_END
-} // namespace lab
+} // namespace lab::inline abi

@@ -8,8 +8,7 @@
 #include "raft/lab/formulas.h"
 #include "raft/lesson/texts.h"
 
-namespace lab {
-RAFTARIUM_ABI_BEGIN
+namespace lab::inline abi {
 
 // Settings with a name.
 struct Setup {
@@ -80,5 +79,4 @@ std::vector<const PublishedValue*> published_for(const Experiment& experiment, c
 // The value of the experiment's formula, if it has one that applies.
 std::optional<Amount> theory_for(const Experiment& experiment, const Settings& settings);
 
-RAFTARIUM_ABI_END
-} // namespace lab
+} // namespace lab::inline abi

@@ -7,8 +7,7 @@
 #include "raft/lab/topology.h"
 #include "raft/sim/lease.h"
 
-namespace lab {
-RAFTARIUM_ABI_BEGIN
+namespace lab::inline abi {
 namespace {
 
 Amount chance_of_at_least(std::int64_t successes, std::int64_t attempts, double success_chance) {
@@ -103,5 +102,4 @@ std::optional<Amount> evaluate(Formula formula, const Settings& settings) {
     return std::nullopt;
 }
 
-RAFTARIUM_ABI_END
-} // namespace lab
+} // namespace lab::inline abi

@@ -3,8 +3,7 @@
 
 #include "raft/lab/statistics.h"
 
-namespace lab {
-RAFTARIUM_ABI_BEGIN
+namespace lab::inline abi {
 
 enum class Formula : std::uint8_t {
     SplitVote, // the probability that the first election fails (Ongaro's thesis, 9.2)
@@ -20,5 +19,4 @@ Unit unit_of(Formula formula);
 // Returns nullopt if the settings break an assumption of the formula. They must be ones that make_plan() accepts.
 std::optional<Amount> evaluate(Formula formula, const Settings& settings);
 
-RAFTARIUM_ABI_END
-} // namespace lab
+} // namespace lab::inline abi

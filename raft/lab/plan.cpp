@@ -10,8 +10,7 @@
 #include "raft/lab/topology.h"
 #include "raft/lesson/condition_json.h"
 
-namespace lab {
-RAFTARIUM_ABI_BEGIN
+namespace lab::inline abi {
 namespace {
 
 using detail::Topology;
@@ -284,5 +283,4 @@ std::variant<Plan, Refusal> make_plan(const Experiment& experiment, const Settin
     return plan;
 }
 
-RAFTARIUM_ABI_END
-} // namespace lab
+} // namespace lab::inline abi

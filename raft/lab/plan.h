@@ -4,8 +4,7 @@
 #include "raft/lab/experiment.h"
 #include "raft/lesson/condition.h"
 
-namespace lab {
-RAFTARIUM_ABI_BEGIN
+namespace lab::inline abi {
 
 struct Measure {
     enum class Kind : std::uint8_t {
@@ -75,5 +74,4 @@ struct Refusal : file::Problem {
 // Refuses settings that contradict each other or the experiment, or that would make a trial too large.
 std::variant<Plan, Refusal> make_plan(const Experiment& experiment, const Settings& settings);
 
-RAFTARIUM_ABI_END
-} // namespace lab
+} // namespace lab::inline abi

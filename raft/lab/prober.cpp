@@ -2,8 +2,7 @@
 
 #include <algorithm>
 
-namespace lab::detail {
-RAFTARIUM_ABI_BEGIN
+namespace lab::inline abi::detail {
 
 void Prober::count_until(sim::Time end) {
     first_counted_ = next_time_;
@@ -56,5 +55,4 @@ Prober::Outage Prober::longest_outage() const {
     return longest;
 }
 
-RAFTARIUM_ABI_END
-} // namespace lab::detail
+} // namespace lab::inline abi::detail

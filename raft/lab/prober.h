@@ -5,8 +5,7 @@
 
 #include "raft/lab/plan.h"
 
-namespace lab::detail {
-RAFTARIUM_ABI_BEGIN
+namespace lab::inline abi::detail {
 
 class Prober {
   public:
@@ -42,5 +41,4 @@ class Prober {
     std::vector<bool> is_answered_; // for each counted probe: whether it met its deadline
 };
 
-RAFTARIUM_ABI_END
-} // namespace lab::detail
+} // namespace lab::inline abi::detail

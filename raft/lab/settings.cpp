@@ -7,8 +7,7 @@
 #include "raft/file/text/typed_text.h"
 #include "raft/sim/presets.h"
 
-namespace lab {
-RAFTARIUM_ABI_BEGIN
+namespace lab::inline abi {
 namespace {
 
 using SettingKind = SettingInfo::Kind;
@@ -306,5 +305,4 @@ std::vector<Setting> differences(const Settings& a, const Settings& b) {
     return different;
 }
 
-RAFTARIUM_ABI_END
-} // namespace lab
+} // namespace lab::inline abi

@@ -10,8 +10,7 @@
 
 #include "raft/sim/config.h"
 
-namespace lab {
-RAFTARIUM_ABI_BEGIN
+namespace lab::inline abi {
 
 enum class Setting : std::uint8_t {
     Preset, // first, so that the others override it
@@ -129,5 +128,4 @@ class Settings {
 // The settings, other than the preset, in which the two differ.
 std::vector<Setting> differences(const Settings& a, const Settings& b);
 
-RAFTARIUM_ABI_END
-} // namespace lab
+} // namespace lab::inline abi

@@ -4,8 +4,7 @@
 #include <cmath>
 #include <numeric>
 
-namespace lab {
-RAFTARIUM_ABI_BEGIN
+namespace lab::inline abi {
 namespace {
 
 constexpr double kTailProbability = 0.025; // on each side of a 95 % interval
@@ -121,5 +120,4 @@ std::optional<Estimate> Summary::mean() const {
                     std::llround(average + radius)};
 }
 
-RAFTARIUM_ABI_END
-} // namespace lab
+} // namespace lab::inline abi

@@ -10,8 +10,7 @@
 
 #include "raft/lab/settings.h"
 
-namespace lab {
-RAFTARIUM_ABI_BEGIN
+namespace lab::inline abi {
 
 enum class Unit : std::uint8_t { Milliseconds, Percent, YesOrNo, Count };
 
@@ -111,5 +110,4 @@ class Summary {
 // The probabilities of 0 to `n` successes in `n` attempts that each succeed with probability `p`, from 0 to 1.
 std::vector<double> binomial_distribution(std::size_t n, double p);
 
-RAFTARIUM_ABI_END
-} // namespace lab
+} // namespace lab::inline abi

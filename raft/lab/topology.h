@@ -5,8 +5,7 @@
 
 #include "raft/lab/settings.h"
 
-namespace lab::detail {
-RAFTARIUM_ABI_BEGIN
+namespace lab::inline abi::detail {
 
 class Topology {
   public:
@@ -52,5 +51,4 @@ class Topology {
     raft::NodeSet slow_;
 };
 
-RAFTARIUM_ABI_END
-} // namespace lab::detail
+} // namespace lab::inline abi::detail

@@ -5,8 +5,7 @@
 
 #include "raft/file/scenario/input_groups.h"
 
-namespace lab {
-RAFTARIUM_ABI_BEGIN
+namespace lab::inline abi {
 namespace {
 
 sim::Config with_seed(sim::Config config, TrialNumber seed) {
@@ -328,5 +327,4 @@ Recording record_trial(const Plan& plan, TrialNumber number) {
     return trial.recording();
 }
 
-RAFTARIUM_ABI_END
-} // namespace lab
+} // namespace lab::inline abi

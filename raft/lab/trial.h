@@ -8,8 +8,7 @@
 #include "raft/lab/plan.h"
 #include "raft/lab/prober.h"
 
-namespace lab {
-RAFTARIUM_ABI_BEGIN
+namespace lab::inline abi {
 
 [[deprecated("the number of probes follows from the duration and kProbeInterval")]] inline constexpr int kProbes = 100;
 
@@ -123,5 +122,4 @@ class Trial {
 Outcome play_trial(const Plan& plan, TrialNumber number);
 Recording record_trial(const Plan& plan, TrialNumber number);
 
-RAFTARIUM_ABI_END
-} // namespace lab
+} // namespace lab::inline abi

@@ -8,8 +8,7 @@
 #include "raft/file/text/typed_text.h"
 #include "raft/lab/plan.h"
 
-namespace lab {
-RAFTARIUM_ABI_BEGIN
+namespace lab::inline abi {
 namespace {
 
 // The value of the column "method". A file of the earlier method lacks that column.
@@ -269,5 +268,4 @@ std::optional<file::Problem> read_csv(std::string_view text, const Experiment& e
     return problem.get();
 }
 
-RAFTARIUM_ABI_END
-} // namespace lab
+} // namespace lab::inline abi

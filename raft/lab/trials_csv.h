@@ -5,8 +5,7 @@
 
 #include "raft/lab/experiment.h"
 
-namespace lab {
-RAFTARIUM_ABI_BEGIN
+namespace lab::inline abi {
 
 // The settings that a report names: the experiment's sliders, and all in which a sample differs from its defaults.
 std::vector<Setting> reported_settings(const Experiment& experiment, std::span<const Sample> samples);
@@ -25,5 +24,4 @@ inline constexpr std::size_t kMaxSamples = 1000; // of one job
 std::optional<file::Problem> read_csv(std::string_view text, const Experiment& experiment,
                                       std::vector<Sample>& samples);
 
-RAFTARIUM_ABI_END
-} // namespace lab
+} // namespace lab::inline abi

@@ -10,8 +10,7 @@
 #include "raft/sim/cursor.h"
 #include "raft/sim/logs.h"
 
-namespace lesson {
-RAFTARIUM_ABI_BEGIN
+namespace lesson::inline abi {
 namespace {
 
 // --- Playing ---
@@ -540,5 +539,4 @@ CompiledLesson check(Lesson lesson) {
     return out;
 }
 
-RAFTARIUM_ABI_END
-} // namespace lesson
+} // namespace lesson::inline abi

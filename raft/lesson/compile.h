@@ -10,8 +10,7 @@
 #include "raft/lesson/condition.h"
 #include "raft/lesson/lesson.h"
 
-namespace lesson {
-RAFTARIUM_ABI_BEGIN
+namespace lesson::inline abi {
 
 // The run of one episode, including the inputs of its steps.
 struct CompiledEpisode {
@@ -104,5 +103,4 @@ inline constexpr std::size_t kMaxTextLength = 300;
 // language, waiting steps without `waits_for`, and pointers at hidden parts. Defects are sorted by step.
 CompiledLesson check(Lesson lesson);
 
-RAFTARIUM_ABI_END
-} // namespace lesson
+} // namespace lesson::inline abi

@@ -7,8 +7,7 @@
 #include "raft/file/scenario/config_json.h"
 #include "raft/sim/input_fields.h"
 
-namespace lesson {
-RAFTARIUM_ABI_BEGIN
+namespace lesson::inline abi {
 
 // --- Evaluating ---
 
@@ -403,5 +402,4 @@ std::string describe_nodes(const sim::World& world) {
     return raft::join(nodes, "; ");
 }
 
-RAFTARIUM_ABI_END
-} // namespace lesson
+} // namespace lesson::inline abi

@@ -14,8 +14,7 @@
 #include "raft/sim/trace.h"
 #include "raft/why/answers/claim.h"
 
-namespace lesson {
-RAFTARIUM_ABI_BEGIN
+namespace lesson::inline abi {
 
 // Every node of the group matches the description (for Majority, a majority does). False for an empty group.
 struct NodesAre {
@@ -167,5 +166,4 @@ std::string describe_actual(const Condition& condition, const StepProgress& prog
 // All nodes in one line: "A: leader, term 2, log [1: SET 5], commit index 1; B: down, …".
 std::string describe_nodes(const sim::World& world);
 
-RAFTARIUM_ABI_END
-} // namespace lesson
+} // namespace lesson::inline abi

@@ -11,8 +11,7 @@
 #include "raft/lesson/field_readers.h"
 #include "raft/sim/disk_check.h"
 
-namespace lesson {
-RAFTARIUM_ABI_BEGIN
+namespace lesson::inline abi {
 namespace {
 
 using file::Field;
@@ -276,5 +275,4 @@ std::variant<Condition, file::Problem> read_typed_condition(std::string_view jso
     return condition;
 }
 
-RAFTARIUM_ABI_END
-} // namespace lesson
+} // namespace lesson::inline abi

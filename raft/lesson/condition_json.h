@@ -8,8 +8,7 @@
 #include "raft/file/text/problem.h"
 #include "raft/lesson/condition.h"
 
-namespace lesson {
-RAFTARIUM_ABI_BEGIN
+namespace lesson::inline abi {
 
 // Reads a condition from a lesson file: an object with a key that identifies its kind ("nodes", "leader", "leaders",
 // "candidates", "client", "logs", "under_way", "links", "event", "so", "all", "any", "not").
@@ -22,5 +21,4 @@ std::variant<Condition, file::Problem> read_condition(std::string_view json_text
 std::variant<Condition, file::Problem> read_typed_condition(std::string_view json_text, int nodes,
                                                             const sim::NodeNames& names);
 
-RAFTARIUM_ABI_END
-} // namespace lesson
+} // namespace lesson::inline abi

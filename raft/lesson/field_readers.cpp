@@ -8,8 +8,7 @@
 #include "raft/file/text/command_text.h"
 #include "raft/file/text/typed_text.h"
 
-namespace lesson {
-RAFTARIUM_ABI_BEGIN
+namespace lesson::inline abi {
 namespace {
 
 using file::Field;
@@ -166,5 +165,4 @@ std::string normalize_id(std::string_view typed) {
     return id;
 }
 
-RAFTARIUM_ABI_END
-} // namespace lesson
+} // namespace lesson::inline abi

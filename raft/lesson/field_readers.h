@@ -12,8 +12,7 @@
 #include "raft/lesson/lesson.h"
 #include "raft/lesson/selector.h"
 
-namespace lesson {
-RAFTARIUM_ABI_BEGIN
+namespace lesson::inline abi {
 
 template <class Value>
 struct Keyword {
@@ -66,5 +65,4 @@ Pointer read_pointer(const file::Field& field, int nodes, const PartNames& parts
 // Returns the form in which ids are compared, stored and used in links: "Leader Election" becomes "leader-election".
 std::string normalize_id(std::string_view typed);
 
-RAFTARIUM_ABI_END
-} // namespace lesson
+} // namespace lesson::inline abi

@@ -2,8 +2,7 @@
 
 #include <algorithm>
 
-namespace lesson {
-RAFTARIUM_ABI_BEGIN
+namespace lesson::inline abi {
 
 std::size_t Chapter::numbers_in_first(std::size_t count) const {
     return static_cast<std::size_t>(std::ranges::count(std::span(steps).first(count), false, &Step::has_same_number));
@@ -24,5 +23,4 @@ std::vector<const Note*> notes_of(const Lesson& lesson, const Step& step) {
     return notes;
 }
 
-RAFTARIUM_ABI_END
-} // namespace lesson
+} // namespace lesson::inline abi

@@ -21,8 +21,7 @@
 #include "raft/sim/config.h"
 #include "raft/sim/input.h"
 
-namespace lesson {
-RAFTARIUM_ABI_BEGIN
+namespace lesson::inline abi {
 
 // Names of the parts of the user interface that a lesson can hide or point at: layers of the picture, and panels. The
 // caller supplies them, so this folder does not depend on the user interface.
@@ -274,5 +273,4 @@ void for_each_text(const Lesson& lesson, const Visitor& visit) {
     }
 }
 
-RAFTARIUM_ABI_END
-} // namespace lesson
+} // namespace lesson::inline abi

@@ -13,8 +13,7 @@
 #include "raft/lesson/field_readers.h"
 #include "raft/lesson/task_json.h"
 
-namespace lesson {
-RAFTARIUM_ABI_BEGIN
+namespace lesson::inline abi {
 namespace {
 
 using file::Field;
@@ -445,5 +444,4 @@ bool is_lesson(std::string_view json_text) {
     return object != nullptr && file::find_key(*object, "chapters") != object->end();
 }
 
-RAFTARIUM_ABI_END
-} // namespace lesson
+} // namespace lesson::inline abi

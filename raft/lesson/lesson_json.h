@@ -11,8 +11,7 @@
 #include "raft/file/text/problem.h"
 #include "raft/lesson/lesson.h"
 
-namespace lesson {
-RAFTARIUM_ABI_BEGIN
+namespace lesson::inline abi {
 
 // Reads a lesson, or returns the first problem of the file. Does not check whether the lesson makes sense; check() in
 // compile.h does. `parts` names the parts of the user interface that a lesson may hide or point at.
@@ -30,5 +29,4 @@ bool is_lesson(std::string_view json_text);
 // Texts that the file lacks are reported by check().
 std::optional<file::Problem> add_translation(Lesson& lesson, std::string_view json_text);
 
-RAFTARIUM_ABI_END
-} // namespace lesson
+} // namespace lesson::inline abi

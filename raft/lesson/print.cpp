@@ -3,8 +3,7 @@
 #include "raft/core/join.h"
 #include "raft/file/text/command_text.h"
 
-namespace lesson {
-RAFTARIUM_ABI_BEGIN
+namespace lesson::inline abi {
 namespace {
 
 std::string replace_first(std::string text, std::string_view placeholder, const std::string& value) {
@@ -94,5 +93,4 @@ std::string print(const CompiledLesson& compiled, std::string_view language, con
     return text;
 }
 
-RAFTARIUM_ABI_END
-} // namespace lesson
+} // namespace lesson::inline abi

@@ -8,8 +8,7 @@
 
 #include "raft/lesson/compile.h"
 
-namespace lesson {
-RAFTARIUM_ABI_BEGIN
+namespace lesson::inline abi {
 
 // The labels that do not come from the lesson itself. The defaults are English.
 struct PrintLabels {
@@ -39,5 +38,4 @@ std::string choice_text(const CompiledLesson& compiled, std::size_t i, std::size
 // the text of its step, and the answer after the text of the step that decides it.
 std::string print(const CompiledLesson& compiled, std::string_view language, const PrintLabels& labels = {});
 
-RAFTARIUM_ABI_END
-} // namespace lesson
+} // namespace lesson::inline abi

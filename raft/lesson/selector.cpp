@@ -4,8 +4,7 @@
 
 #include "raft/core/message.h"
 
-namespace lesson {
-RAFTARIUM_ABI_BEGIN
+namespace lesson::inline abi {
 namespace {
 
 bool endpoint_matches(const std::optional<Group>& group, raft::NodeId endpoint, const sim::World& world) {
@@ -97,5 +96,4 @@ PointedAt resolve(std::span<const Pointer> pointers, const sim::World& world) {
     return pointed;
 }
 
-RAFTARIUM_ABI_END
-} // namespace lesson
+} // namespace lesson::inline abi

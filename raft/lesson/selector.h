@@ -14,8 +14,7 @@
 #include "raft/sim/target.h"
 #include "raft/sim/world.h"
 
-namespace lesson {
-RAFTARIUM_ABI_BEGIN
+namespace lesson::inline abi {
 
 // The nodes that a lesson refers to, by name or by their current state.
 struct Group {
@@ -108,5 +107,4 @@ struct PointedAt {
 // plays, so the UI calls this every frame.
 PointedAt resolve(std::span<const Pointer> pointers, const sim::World& world);
 
-RAFTARIUM_ABI_END
-} // namespace lesson
+} // namespace lesson::inline abi

@@ -11,8 +11,7 @@
 #include "raft/lesson/condition.h"
 #include "raft/lesson/texts.h"
 
-namespace lesson {
-RAFTARIUM_ABI_BEGIN
+namespace lesson::inline abi {
 
 // The student chooses what happens next in the step's world, which is in manual mode, until a goal holds.
 struct Challenge {
@@ -134,5 +133,4 @@ void for_each_text_of(const Task& task, const Visitor& visit) {
     if (!challenge->violation.empty()) visit_goal(challenge->violation);
 }
 
-RAFTARIUM_ABI_END
-} // namespace lesson
+} // namespace lesson::inline abi

@@ -5,8 +5,7 @@
 #include "raft/lesson/condition_json.h"
 #include "raft/lesson/field_readers.h"
 
-namespace lesson {
-RAFTARIUM_ABI_BEGIN
+namespace lesson::inline abi {
 namespace {
 
 using file::Field;
@@ -193,5 +192,4 @@ Task read_task(const Field& field, int nodes, const std::vector<std::string>& la
     return task;
 }
 
-RAFTARIUM_ABI_END
-} // namespace lesson
+} // namespace lesson::inline abi

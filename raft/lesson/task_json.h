@@ -4,10 +4,8 @@
 #include "raft/file/text/field.h"
 #include "raft/lesson/task.h"
 
-namespace lesson {
-RAFTARIUM_ABI_BEGIN
+namespace lesson::inline abi {
 
 Task read_task(const file::Field& field, int nodes, const std::vector<std::string>& languages);
 
-RAFTARIUM_ABI_END
-} // namespace lesson
+} // namespace lesson::inline abi

@@ -2,8 +2,7 @@
 
 #include <algorithm>
 
-namespace lesson {
-RAFTARIUM_ABI_BEGIN
+namespace lesson::inline abi {
 namespace {
 
 constexpr std::string_view kBoldMarker = "**";
@@ -35,5 +34,4 @@ std::size_t count_characters(std::string_view text) {
     return static_cast<std::size_t>(std::ranges::count_if(text, begins_utf8_character));
 }
 
-RAFTARIUM_ABI_END
-} // namespace lesson
+} // namespace lesson::inline abi

@@ -6,10 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "raft/core/abi.h"
-
-namespace lesson {
-RAFTARIUM_ABI_BEGIN
+namespace lesson::inline abi {
 
 // A text in all languages of a lesson, in the order of Lesson::languages. Bold words are marked with **double
 // asterisks**.
@@ -57,5 +54,4 @@ std::string strip_markup(std::string_view text);
 // Returns the number of code points in a UTF-8 text.
 std::size_t count_characters(std::string_view text);
 
-RAFTARIUM_ABI_END
-} // namespace lesson
+} // namespace lesson::inline abi

@@ -6,8 +6,7 @@
 #include "raft/lesson/field_readers.h"
 #include "raft/lesson/lesson_json.h"
 
-namespace lesson {
-RAFTARIUM_ABI_BEGIN
+namespace lesson::inline abi {
 namespace {
 
 using file::Field;
@@ -155,5 +154,4 @@ std::optional<file::Problem> add_translation(Lesson& lesson, std::string_view js
     return std::nullopt;
 }
 
-RAFTARIUM_ABI_END
-} // namespace lesson
+} // namespace lesson::inline abi

@@ -11,8 +11,7 @@
 #include "raft/practice/student_names.h"
 #include "raft/practice/task_mark.h"
 
-namespace practice {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi {
 namespace {
 
 std::optional<file::Problem> unknown_case(const lesson::Task& task, const std::string& location) {
@@ -204,5 +203,4 @@ Mark mark(const Assignment& assignment, const Exercise& exercise, std::string_vi
     return {result.score, result.outcome == TaskOutcome::Illegal, result.move_count};
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice
+} // namespace practice::inline abi

@@ -11,8 +11,7 @@
 #include "raft/lesson/lesson.h"
 #include "raft/practice/quiz.h"
 
-namespace practice {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi {
 
 // A task, with the text of its step and the world and title of its chapter.
 struct Exercise {
@@ -86,5 +85,4 @@ struct Mark {
 // Computes the mark by replaying the answer, so a hand-in cannot claim a score.
 Mark mark(const Assignment& assignment, const Exercise& exercise, std::string_view student, const Answer& answer);
 
-RAFTARIUM_ABI_END
-} // namespace practice
+} // namespace practice::inline abi

@@ -9,8 +9,7 @@
 #include "raft/lesson/compile.h"
 #include "raft/sim/cursor.h"
 
-namespace practice {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi {
 namespace {
 
 using Kind = explore::Move::Kind;
@@ -184,5 +183,4 @@ std::optional<Solution> solve(const Attempt& start) {
     return explorer.finding() ? solution_of(start, *explorer.finding()) : std::nullopt;
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice
+} // namespace practice::inline abi

@@ -9,8 +9,7 @@
 #include "raft/explore/explorer.h"
 #include "raft/lesson/lesson.h"
 
-namespace practice {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi {
 
 struct PlayerMove {
     explore::Move move;
@@ -83,5 +82,4 @@ std::optional<Solution> solution_of(Attempt attempt, const explore::Finding& fin
 // Returns a short solution, or nullopt if the explorer finds none in about ten seconds' worth of work.
 std::optional<Solution> solve(const Attempt& start);
 
-RAFTARIUM_ABI_END
-} // namespace practice
+} // namespace practice::inline abi

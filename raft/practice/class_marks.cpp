@@ -7,8 +7,7 @@
 
 #include "raft/practice/student_names.h"
 
-namespace practice {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi {
 namespace {
 
 bool has_digit(std::string_view text) {
@@ -249,5 +248,4 @@ TaskSummary summarize_task(std::span<const HandInRow> rows, std::size_t task) {
     return summary;
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice
+} // namespace practice::inline abi

@@ -7,8 +7,7 @@
 #include "raft/practice/hand_in.h"
 #include "raft/practice/task_mark.h"
 
-namespace practice {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi {
 
 // Who has handed in, according to a learning platform. Each text may be empty.
 struct Account {
@@ -121,5 +120,4 @@ struct TaskSummary {
 };
 TaskSummary summarize_task(std::span<const HandInRow> rows, std::size_t task);
 
-RAFTARIUM_ABI_END
-} // namespace practice
+} // namespace practice::inline abi

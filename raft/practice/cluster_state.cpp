@@ -9,8 +9,7 @@
 #include "raft/sim/disk_check.h"
 #include "raft/sim/initial_state.h"
 
-namespace practice {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi {
 
 raft::NodeSet ClusterState::leaders() const {
     raft::NodeSet nodes;
@@ -90,5 +89,4 @@ void use_typed_commands(sim::Config& config, const TypedLogs& typed) {
     }
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice
+} // namespace practice::inline abi

@@ -3,8 +3,7 @@
 
 #include "raft/practice/logs.h"
 
-namespace practice {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi {
 
 // A node that is not named as a leader may have any role. If a leader is named, no node without a current term is in a
 // later term than those that the state shows.
@@ -33,5 +32,4 @@ sim::Config cluster_in(const ClusterState& state);
 // the logs of `typed`. If every entry has a command such as "SET 5", the state machine executes them.
 void use_typed_commands(sim::Config& config, const TypedLogs& typed);
 
-RAFTARIUM_ABI_END
-} // namespace practice
+} // namespace practice::inline abi

@@ -5,8 +5,7 @@
 
 #include "raft/practice/search/leader_search.h"
 
-namespace practice {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi {
 namespace {
 
 // Works on the shortened logs, and with their indexes.
@@ -118,5 +117,4 @@ CommitBounds commit_bounds_of(const ClusterState& state, std::size_t effort) {
     return bounds;
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice
+} // namespace practice::inline abi

@@ -9,8 +9,7 @@
 
 #include "raft/practice/possibility.h"
 
-namespace practice {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi {
 
 // The first entry that a majority stores but that no leader can have committed.
 struct UncommittedEntry {
@@ -43,5 +42,4 @@ struct CommitBounds {
 // states.
 CommitBounds commit_bounds_of(const ClusterState& state, std::size_t effort = kFullEffort);
 
-RAFTARIUM_ABI_END
-} // namespace practice
+} // namespace practice::inline abi

@@ -5,8 +5,7 @@
 #include "raft/check/durability.h"
 #include "raft/sim/logs.h"
 
-namespace practice {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi {
 namespace {
 
 using Proof = std::optional<DeadEnd>;
@@ -198,5 +197,4 @@ std::optional<explore::Request> dead_end_request(const Attempt& attempt) {
     return request;
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice
+} // namespace practice::inline abi

@@ -6,8 +6,7 @@
 
 #include "raft/practice/attempt.h"
 
-namespace practice {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi {
 
 struct DeadEnd {
     enum class Kind : std::uint8_t {
@@ -31,5 +30,4 @@ std::optional<DeadEnd> evident_dead_end(const Attempt& attempt);
 // attempt is at a dead end.
 std::optional<explore::Request> dead_end_request(const Attempt& attempt);
 
-RAFTARIUM_ABI_END
-} // namespace practice
+} // namespace practice::inline abi

@@ -11,8 +11,7 @@
 #include "raft/file/text/typed_text.h"
 #include "raft/practice/class_marks.h"
 
-namespace practice {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi {
 namespace {
 
 constexpr std::string_view kMarker = "raftarium-answers:";
@@ -198,5 +197,4 @@ std::vector<MarkRow> mark_all(const Assignment& assignment, std::span<const Subm
     return result;
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice
+} // namespace practice::inline abi

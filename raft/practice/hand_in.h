@@ -8,8 +8,7 @@
 
 #include "raft/practice/assignment.h"
 
-namespace practice {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi {
 
 inline constexpr std::size_t kMaxNameBytes = 100;
 
@@ -69,5 +68,4 @@ inline constexpr std::array<std::string_view, 8> kMarkStatusNames{
 // It knows neither accounts nor weights, and reports a hand-in with a changed task as Foreign.
 std::vector<MarkRow> mark_all(const Assignment& assignment, std::span<const Submission> submissions);
 
-RAFTARIUM_ABI_END
-} // namespace practice
+} // namespace practice::inline abi

@@ -6,8 +6,7 @@
 #include "raft/history/run.h"
 #include "raft/practice/search/leadership_player.h"
 
-namespace practice {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi {
 namespace {
 
 Leadership election_of(const Logs& logs, NodeId leader, raft::NodeSet voters, Term term) {
@@ -122,5 +121,4 @@ std::optional<Repair> repair_of(const Logs& logs, NodeId leader, NodeId follower
     return repair;
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice
+} // namespace practice::inline abi

@@ -9,8 +9,7 @@
 #include "raft/file/scenario/scenario.h"
 #include "raft/practice/cluster_state.h"
 
-namespace practice {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi {
 
 // What happens to the commit indexes in one term. It is empty unless the run must end with given ones.
 struct CommitPlan {
@@ -75,5 +74,4 @@ struct Repair {
 std::optional<Repair> repair_of(const Logs& logs, NodeId leader, NodeId follower);
 std::optional<Repair> repair_of(const Logs& logs, NodeId leader, NodeId follower, raft::BackUp back_up);
 
-RAFTARIUM_ABI_END
-} // namespace practice
+} // namespace practice::inline abi

@@ -3,8 +3,7 @@
 
 #include "raft/practice/question_generators.h"
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 namespace {
 
 constexpr std::size_t kMaxLogLength = 6; // the choices then fit one row on a phone
@@ -232,5 +231,4 @@ std::optional<Quiz> several_terms(Draws& draws, const Wanted& wanted) {
     });
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

@@ -7,8 +7,7 @@
 #include "raft/core/join.h"
 #include "raft/sim/disk_check.h"
 
-namespace practice {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi {
 
 std::variant<Logs, LogsProblem> parse_logs(std::string_view text) {
     auto typed = read_typed_logs(text);
@@ -154,5 +153,4 @@ raft::NodeSet electable_nodes(const Logs& logs) {
     return nodes;
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice
+} // namespace practice::inline abi

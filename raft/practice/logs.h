@@ -9,8 +9,7 @@
 
 #include "raft/sim/config.h"
 
-namespace practice {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi {
 
 using raft::Index;
 using raft::NodeId;
@@ -166,5 +165,4 @@ raft::NodeSet voters_of(const Logs& logs, NodeId candidate);
 bool is_majority(const Logs& logs, raft::NodeSet nodes);
 raft::NodeSet electable_nodes(const Logs& logs);
 
-RAFTARIUM_ABI_END
-} // namespace practice
+} // namespace practice::inline abi

@@ -5,8 +5,7 @@
 #include "raft/explore/staging.h"
 #include "raft/practice/question_generators.h"
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 namespace {
 
 using raft::NodeSet;
@@ -494,5 +493,4 @@ std::optional<Quiz> joint_change(Draws& draws, const Wanted& wanted) {
     return change_quiz(draws, wanted, members, {.members = changed, .one_at_a_time = false}, /*min_copies=*/3);
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

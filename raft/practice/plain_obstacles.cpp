@@ -4,8 +4,7 @@
 #include "raft/file/text/typed_text.h"
 #include "raft/practice/possibility.h"
 
-namespace practice {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi {
 namespace {
 
 std::optional<Obstacle> obstacle_between(const Logs& logs, NodeId a, NodeId b) {
@@ -86,5 +85,4 @@ std::optional<Obstacle> obstacle_of_commands(const TypedLogs& typed) {
     return std::nullopt;
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice
+} // namespace practice::inline abi

@@ -6,8 +6,7 @@
 #include "raft/practice/search/leader_search.h"
 #include "raft/practice/search/leadership_player.h"
 
-namespace practice {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi {
 namespace {
 
 using detail::LogTree;
@@ -223,16 +222,13 @@ Caveats caveats_of(const Logs& logs, const Possibility& possibility) {
     return caveats;
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice
+} // namespace practice::inline abi
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 
 Possibility possibility_for_quiz(const Logs& logs, std::size_t effort) {
     if (const auto obstacle = plain_obstacle(logs)) return {std::nullopt, obstacle};
     return StateSearches({logs}).find_run_or_obstacle(effort);
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

@@ -11,8 +11,7 @@
 #include "raft/practice/leaderships.h"
 #include "raft/sim/initial_state.h"
 
-namespace practice {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi {
 
 // Why the logs cannot occur.
 struct Obstacle {
@@ -74,15 +73,12 @@ std::optional<Obstacle> plain_obstacle(const Logs& logs);
 // Returns the obstacle TwoCommands. Spaces, letter case and the sign of an assignment make no difference.
 std::optional<Obstacle> obstacle_of_commands(const TypedLogs& typed);
 
-RAFTARIUM_ABI_END
-} // namespace practice
+} // namespace practice::inline abi
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 
 // Like possibility_of, but without its last attempt to prove the logs impossible. The results must stay the same in
 // every version, because they select the generated questions.
 Possibility possibility_for_quiz(const Logs& logs, std::size_t effort);
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

@@ -5,8 +5,7 @@
 
 #include "raft/practice/question_generators.h"
 
-namespace practice {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi {
 namespace {
 
 using lesson::QuestionKind;
@@ -111,5 +110,4 @@ std::vector<Quiz> quizzes_of_cases(std::span<const std::string> ids, std::uint64
     return quizzes;
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice
+} // namespace practice::inline abi

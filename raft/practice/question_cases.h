@@ -7,8 +7,7 @@
 
 #include "raft/practice/quiz.h"
 
-namespace practice {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi {
 
 // Returns the ids of the kind's cases, from easy to hard. No two kinds share an id.
 std::vector<std::string_view> cases_of(lesson::QuestionKind kind);
@@ -20,5 +19,4 @@ Quiz quiz_of_case(std::string_view id, std::uint64_t seed);
 // the same answer, or always the first choice.
 std::vector<Quiz> quizzes_of_cases(std::span<const std::string> ids, std::uint64_t seed);
 
-RAFTARIUM_ABI_END
-} // namespace practice
+} // namespace practice::inline abi

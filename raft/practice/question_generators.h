@@ -4,8 +4,7 @@
 #include "raft/explore/tables.h"
 #include "raft/practice/quiz.h"
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 
 // Compilers evaluate arguments and operands in different orders, so an expression must draw at most once.
 class Draws {
@@ -69,5 +68,4 @@ Quiz quiz_about(Quiz::Kind kind, const raft::Node& node, const raft::Message& me
     return quiz_about(kind, node, message);
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

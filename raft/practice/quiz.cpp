@@ -5,8 +5,7 @@
 #include "raft/practice/question_cases.h"
 #include "raft/practice/question_generators.h"
 
-namespace practice {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi {
 namespace {
 
 using detail::has_conflict;
@@ -268,11 +267,9 @@ std::optional<PlayedRun> run_of(const Quiz& quiz) {
     return play_leaderships(cluster_with(logs), std::move(elections));
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice
+} // namespace practice::inline abi
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 
 std::vector<std::string> numbers_up_to(Index last) {
     std::vector<std::string> numbers;
@@ -306,5 +303,4 @@ Quiz quiz_about(QuizKind kind, const raft::Node& node, const raft::Message& mess
     return quiz;
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

@@ -9,8 +9,7 @@
 #include "raft/lesson/task.h"
 #include "raft/practice/possibility.h"
 
-namespace practice {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi {
 
 struct Quiz {
     enum class Kind : std::uint8_t {
@@ -74,5 +73,4 @@ std::optional<NodeId> holder_of_next_entry(const Logs& logs, const Terms& safe);
 // For a question about logs, returns the run that shows its answer, if there is one.
 std::optional<PlayedRun> run_of(const Quiz& quiz);
 
-RAFTARIUM_ABI_END
-} // namespace practice
+} // namespace practice::inline abi

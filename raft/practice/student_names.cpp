@@ -7,8 +7,7 @@
 #include "raft/file/text/typed_text.h"
 #include "raft/practice/assignment.h"
 
-namespace practice {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi {
 namespace {
 
 // A range of capital letters.
@@ -109,5 +108,4 @@ bool names_agree(std::string_view a, std::string_view b) {
     return name_key(a) == name_key(b) || has_words_of(first, second) || has_words_of(second, first);
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice
+} // namespace practice::inline abi

@@ -4,10 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "raft/core/abi.h"
-
-namespace practice {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi {
 
 // Removes spaces, and folds the case of Latin, Greek, Cyrillic and Armenian letters. Variants depend on the result, so
 // it must never change, which rules out a Unicode library.
@@ -20,5 +17,4 @@ std::string name_key(std::string_view name);
 // Returns whether one name has all words of the other, in any order. They may be joined, as in "familygiven".
 bool names_agree(std::string_view a, std::string_view b);
 
-RAFTARIUM_ABI_END
-} // namespace practice
+} // namespace practice::inline abi

@@ -5,8 +5,7 @@
 
 #include "raft/practice/attempt.h"
 
-namespace practice {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi {
 namespace {
 
 using enum WrongAnswer::Kind;
@@ -101,5 +100,4 @@ bool is_offered(const Quiz& quiz, const std::string& given) {
     return !given.empty() && rest.empty();
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice
+} // namespace practice::inline abi

@@ -6,8 +6,7 @@
 
 #include "raft/practice/assignment.h"
 
-namespace practice {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi {
 
 enum class TaskOutcome : std::uint8_t {
     Right,
@@ -47,5 +46,4 @@ TaskMark mark_task(const Assignment& assignment, const Exercise& exercise, std::
 // Returns whether the question offers this answer. A hand-in may contain any text.
 bool is_offered(const Quiz& quiz, const std::string& given);
 
-RAFTARIUM_ABI_END
-} // namespace practice
+} // namespace practice::inline abi

@@ -9,8 +9,7 @@
 #include "raft/sim/transfer_obstacle.h"
 #include "raft/sim/world.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 namespace {
 
 bool in_range(const Range& range, Time lower_limit) {
@@ -448,5 +447,4 @@ void begin_resume(World& world, NodeId node, Listener listener, bool same_action
     Apply{world, simulator, node, same_action}.unpause(Resume{node});
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

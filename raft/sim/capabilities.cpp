@@ -2,8 +2,7 @@
 
 #include "raft/sim/imported_trace.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 bool Capabilities::knows(Detail detail) const {
     return is_simulated() ? !is_meaningless(detail) : !trace_->nodes_reporting(detail).empty();
@@ -66,5 +65,4 @@ const TraceSource* Capabilities::source() const {
     return is_simulated() ? nullptr : &trace_->source;
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

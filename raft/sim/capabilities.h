@@ -10,8 +10,7 @@
 #include "raft/sim/trace_source.h"
 #include "raft/sim/world.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 // Parts of a node's state that a trace may omit. They are then not shown.
 enum class Detail : std::uint8_t {
@@ -105,5 +104,4 @@ class Capabilities {
     bool lacks_value_ = false;
 };
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

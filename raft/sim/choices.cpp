@@ -5,8 +5,7 @@
 
 #include "raft/sim/world.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 namespace {
 
 void add_in_progress(const World& world, std::vector<Choice>& result) {
@@ -54,5 +53,4 @@ std::vector<Choice> choices(const World& world) {
     return result;
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

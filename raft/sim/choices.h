@@ -8,8 +8,7 @@
 
 #include "raft/sim/world.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 // The input is one of these. Deliver: a message arrives, or is lost if the network has already decided to lose it.
 // EndWrite: a slow disk finishes a write. FireTimer: a timer expires. Retry: a client stops waiting and retries.
@@ -29,5 +28,4 @@ inline bool is_in_progress(const Choice& choice) {
     return std::holds_alternative<Deliver>(choice.input) || std::holds_alternative<EndWrite>(choice.input);
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

@@ -2,8 +2,7 @@
 
 #include <algorithm>
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 namespace {
 
 // Stale keys are purged once the queue holds more than two keys per client plus this many.
@@ -23,5 +22,4 @@ void RetryQueue::update(const std::vector<Client>& clients, const Client& change
         queue_.pop();
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

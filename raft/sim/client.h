@@ -17,8 +17,7 @@
 #include "raft/sim/time.h"
 #include "raft/sim/trace.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 // A FIFO queue of the requests that a client has not sent yet. It is a value type that is cheap to copy: copies share
 // one list, and each sees an immutable range of it. Saving a world therefore costs the same however many requests are
@@ -195,5 +194,4 @@ class RetryQueue {
     DueQueue queue_; // may hold stale keys, but never at the top
 };
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

@@ -2,8 +2,7 @@
 
 #include <algorithm>
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 std::vector<TimingWarning> timing_warnings(const Timing& timing, int nodes) {
     std::vector<TimingWarning> warnings;
@@ -59,5 +58,4 @@ Config with_spare_server(Config config) {
     return config;
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

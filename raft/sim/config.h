@@ -11,8 +11,7 @@
 #include "raft/sim/node_names.h"
 #include "raft/sim/time.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 struct ImportedTrace;
 
@@ -150,5 +149,4 @@ struct TimingWarning {
 // Returns the warnings, most severe first. There are none for a single node, which never waits for another.
 std::vector<TimingWarning> timing_warnings(const Timing& timing, int nodes);
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

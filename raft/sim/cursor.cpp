@@ -5,8 +5,7 @@
 
 #include "raft/sim/simulator.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 namespace {
 
 // How far to play between checks of the event count.
@@ -82,5 +81,4 @@ Time Cursor::next_time(const InputSequence& inputs) const {
     return inputs_applied_ < inputs.size() ? std::min(due, inputs[inputs_applied_].at) : due;
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

@@ -10,8 +10,7 @@
 #include "raft/sim/trace.h"
 #include "raft/sim/world.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 // A position in a branch, from which the branch can be played further. A regular value type.
 class Cursor {
@@ -67,5 +66,4 @@ class Cursor {
     std::optional<NodeId> resumed_; // the node that is catching up
 };
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

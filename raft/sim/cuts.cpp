@@ -4,8 +4,7 @@
 
 #include "raft/sim/input.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 Cuts cuts_of(const World& world) {
     Cuts cuts{};
@@ -58,5 +57,4 @@ std::optional<Cuts> cuts_after(const Cuts& current, int nodes, const Input& inpu
         input);
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

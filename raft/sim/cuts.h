@@ -7,8 +7,7 @@
 #include "raft/sim/network.h"
 #include "raft/sim/world.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 Cuts cuts_of(const World& world);
 Groups groups_of(const World& world);
@@ -40,5 +39,4 @@ concept ChangesLinks = kActsOn<T>
 // Returns the cuts after any input, or nullopt if the input neither cuts nor restores links.
 std::optional<Cuts> cuts_after(const Cuts& current, int nodes, const Input& input);
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

@@ -5,8 +5,7 @@
 
 #include "raft/sim/logs.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 namespace {
 
 class Difference {
@@ -84,5 +83,4 @@ bool differs(const World& world, const World& other_world, const Target& target)
     return std::visit(Difference(world, other_world), target);
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

@@ -4,8 +4,7 @@
 #include "raft/sim/target.h"
 #include "raft/sim/world.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 // Returns whether the target looks different in the two worlds. A target that exists only in `world` differs. For a
 // node, this compares whether it is up or paused, its role and term, its vote and the votes it received, its commit
@@ -13,5 +12,4 @@ RAFTARIUM_ABI_BEGIN
 // match if they were sent identically at the same time, whatever their ids. A TimeTarget never differs.
 bool differs(const World& world, const World& other_world, const Target& target);
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

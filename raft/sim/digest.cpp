@@ -9,8 +9,7 @@
 #include "raft/sim/imported_trace.h"
 #include "raft/sim/world.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 namespace {
 
 // FNV-1a (Fowler, Noll and Vo) over 64-bit words, with a final mix of the bits.
@@ -287,5 +286,4 @@ std::uint64_t digest(const World& world) {
     return digest.value();
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

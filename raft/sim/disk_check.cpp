@@ -5,8 +5,7 @@
 #include <utility>
 #include <vector>
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 namespace {
 
 using raft::NodeId;
@@ -278,5 +277,4 @@ void complete_votes(Config& config, raft::NodeSet known) {
     if (!config.disks.empty()) VoteCompleter(config, known).complete();
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

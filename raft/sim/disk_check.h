@@ -9,8 +9,7 @@
 #include "raft/core/node.h"
 #include "raft/sim/config.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 enum class DiskFault : std::uint8_t {
     WrongDiskCount,          // the number of disks is neither zero nor the number of nodes
@@ -50,5 +49,4 @@ std::optional<DiskProblem> find_problem(const Config& config);
 // In the highest term, some node must have voted for itself. All other nodes have not voted.
 void complete_votes(Config& config, raft::NodeSet known);
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

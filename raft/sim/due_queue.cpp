@@ -1,7 +1,6 @@
 #include "raft/sim/due_queue.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 namespace {
 
 // A new key is inserted at most this far from the end of sorted_. An earlier key goes into the heap.
@@ -37,5 +36,4 @@ constexpr std::size_t kMaxShift = 32;
     head_ = 0;
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

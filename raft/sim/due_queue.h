@@ -9,8 +9,7 @@
 
 #include "raft/sim/time.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 class DueQueue {
   public:
@@ -109,5 +108,4 @@ class DueQueue {
     Key next_; // the cached minimum of both, as it is read far more often than it changes
 };
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

@@ -23,8 +23,7 @@
 #include "raft/sim/trace.h"
 #include "raft/sim/world.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 // A step of a node.
 struct ImportedStep {
@@ -158,5 +157,4 @@ inline raft::Index count_unreported_prefix(const raft::Log& log) {
     return count;
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

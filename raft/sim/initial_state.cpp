@@ -8,8 +8,7 @@
 #include "raft/core/membership.h"
 #include "raft/sim/logs.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 namespace {
 
 // Returns the index after the log's last entry of a term below `term`.
@@ -202,5 +201,4 @@ raft::VolatileState initial_volatile_state(const Config& config, NodeId node) {
     return state;
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

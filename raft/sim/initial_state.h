@@ -7,8 +7,7 @@
 
 #include "raft/sim/config.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 enum class StateFault : std::uint8_t {
     // `node` cannot be the leader of `term`:
@@ -52,5 +51,4 @@ void complete_commit_indexes(Config& config, raft::NodeSet known);
 // follower's copies only as far as its commit index shows, and to send the entries of its term next.
 raft::VolatileState initial_volatile_state(const Config& config, raft::NodeId node);
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

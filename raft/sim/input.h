@@ -18,8 +18,7 @@
 #include "raft/sim/config.h"
 #include "raft/sim/time.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 using raft::NodeId;
 using MessageId = std::uint64_t; // messages are numbered from 1 in the order of sending
@@ -385,5 +384,4 @@ class InputSequence {
     std::size_t size_ = 0;
 };
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

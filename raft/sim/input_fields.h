@@ -9,8 +9,7 @@
 #include "raft/core/reflection.h"
 #include "raft/sim/input.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 // The addressee of a request: a node, or the leader if empty.
 template <class MaybeNode>
@@ -320,5 +319,4 @@ constexpr void each_field(Kind& input, auto&& visit) {
     InputSchema<std::remove_const_t<Kind>>::each_field(input, visit);
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

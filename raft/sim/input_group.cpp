@@ -5,8 +5,7 @@
 #include <set>
 #include <variant>
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 namespace {
 
 using GroupKind = InputGroup::Kind;
@@ -193,5 +192,4 @@ InputGroup input_group_of(Inputs inputs, int nodes, const Groups& groups_after) 
     return group;
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

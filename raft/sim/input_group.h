@@ -10,8 +10,7 @@
 #include "raft/sim/input.h"
 #include "raft/sim/network.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 // --- Groups of inputs ---
 
@@ -161,5 +160,4 @@ inline InputTraits traits_of(const Input& input) {
 template <class Kind>
 inline constexpr ActsOn kActsOn = TraitsOf{}(Kind{}).acts_on;
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

@@ -3,8 +3,7 @@
 #include "raft/core/client.h"
 #include "raft/sim/world.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 namespace {
 
 bool is_message_from_leader(const raft::Node& node, const raft::Event& event) {
@@ -58,5 +57,4 @@ void revoke_leases(World& world) {
         server.lease = {.heard_at = server.lease.heard_at};
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

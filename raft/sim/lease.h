@@ -9,8 +9,7 @@
 #include "raft/sim/config.h"
 #include "raft/sim/time.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 struct World;
 
@@ -45,5 +44,4 @@ void update_lease(World& world, const raft::Event& event, raft::NodeId node, raf
 // Revokes all leases, because promises made under a different timing no longer hold.
 void revoke_leases(World& world);
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

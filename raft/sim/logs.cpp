@@ -6,8 +6,7 @@
 #include "raft/core/foreign_command.h"
 #include "raft/sim/capabilities.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 namespace {
 
 // The snapshot of a stopped server still shows that its entries were committed.
@@ -97,5 +96,4 @@ bool AuthoritativeLog::differs(raft::NodeId node, raft::Index index) const {
            !raft::may_be_same(log.at(index), authoritative->at(index));
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

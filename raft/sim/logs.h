@@ -5,8 +5,7 @@
 
 #include "raft/sim/world.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 // Returns the server's log, or the log on its disk if it is stopped.
 inline const raft::Log& log_of(const Server& server) {
@@ -75,5 +74,4 @@ class AuthoritativeLog {
     const raft::Log* leader_log_ = nullptr; // nullptr if there is no leader
 };
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

@@ -5,8 +5,7 @@
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 namespace {
 
@@ -50,5 +49,4 @@ bool has_missed_its_removal(const World& world, raft::NodeId node) {
            !raft::configuration_of(committed->at(index).command).contains(node);
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

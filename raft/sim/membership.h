@@ -7,8 +7,7 @@
 #include "raft/core/types.h"
 #include "raft/sim/world.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 enum class Membership : std::uint8_t {
     Member,  // its own configuration contains it
@@ -26,5 +25,4 @@ Membership membership_of(const World& world, raft::NodeId node);
 // to a server when it removes it, so the server may never learn of that.
 bool has_missed_its_removal(const World& world, raft::NodeId node);
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

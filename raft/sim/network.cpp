@@ -5,8 +5,7 @@
 #include <cstddef>
 #include <utility>
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 namespace {
 
 constexpr std::uint8_t kNoGroup = raft::kMaxNodes; // larger than any group number
@@ -179,5 +178,4 @@ bool operator==(const Network& a, const Network& b) {
            a.duplicate_percent == b.duplicate_percent && a.next_id_ == b.next_id_ && a.messages_ == b.messages_;
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

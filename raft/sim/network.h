@@ -18,8 +18,7 @@
 #include "raft/sim/input.h"
 #include "raft/sim/time.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 // --- Cuts and partitions ---
 
@@ -330,5 +329,4 @@ class Network {
     return next;
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

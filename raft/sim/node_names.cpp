@@ -6,8 +6,7 @@
 #include "raft/core/join.h"
 #include "raft/core/utf8.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 namespace {
 
 using NameList = std::array<std::string, raft::kMaxNodes>;
@@ -164,5 +163,4 @@ std::string_view first_characters(std::string_view text, std::size_t count) {
     return text.substr(0, bytes);
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

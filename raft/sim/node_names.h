@@ -10,8 +10,7 @@
 
 #include "raft/core/configuration.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 inline constexpr std::size_t kMaxBriefNameLength = 4; // in characters
 
@@ -48,5 +47,4 @@ class NodeNames {
 // Returns at most the first `count` characters of a text in UTF-8.
 std::string_view first_characters(std::string_view text, std::size_t count);
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

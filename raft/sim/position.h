@@ -8,8 +8,7 @@
 
 #include "raft/sim/time.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 inline constexpr std::uint32_t kAllActions = std::numeric_limits<std::uint32_t>::max();
 
@@ -31,5 +30,4 @@ struct Position {
 // Only a set-up has happened here.
 inline constexpr Position kStartOfRun{0, 0};
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

@@ -6,8 +6,7 @@
 
 #include "raft/sim/config.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 // The latency that a set-up has by default. Exam questions assume that all messages take equally long.
 inline constexpr Range kLatencyOfSetUp{10 * kMillisecond, 10 * kMillisecond};
@@ -43,5 +42,4 @@ inline constexpr std::array<ClusterPreset, 4> kClusterPresets{{
      .back_up = raft::BackUp::ByTerm},
 }};
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

@@ -9,8 +9,7 @@
 #include "raft/core/types.h"
 #include "raft/sim/time.h"
 
-namespace sim::detail {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi::detail {
 
 struct WideProduct {
     std::uint64_t high;
@@ -26,11 +25,9 @@ constexpr WideProduct multiply_wide(std::uint64_t a, std::uint64_t b) {
     return {(a >> 32U) * (b >> 32U) + (by_low >> 32U) + (middle >> 32U), a * b};
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim::detail
+} // namespace sim::inline abi::detail
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 // --- Stateless draws ---
 
@@ -182,5 +179,4 @@ class Random {
     std::uint64_t state_;
 };
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

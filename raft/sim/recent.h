@@ -11,8 +11,7 @@
 #include "raft/sim/network.h"
 #include "raft/sim/time.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 // The entries that the node most recently learned to be committed, and applied.
 struct RecentCommit {
@@ -81,5 +80,4 @@ struct RecentLosses {
     friend bool operator==(const RecentLosses&, const RecentLosses&) = default;
 };
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

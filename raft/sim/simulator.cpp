@@ -12,8 +12,7 @@
 #include "raft/sim/world.h"
 #include "raft/step_check/step_check.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 std::uint32_t heartbeats_in_timeout(const World& world, NodeId node) {
     return heartbeats_in_timeout(
@@ -537,5 +536,4 @@ std::uint64_t Simulator::emit_message(MessageEvent::Kind kind, NodeId node, cons
     return emit(node == raft::kClientSide ? raft::kNobody : node, MessageEvent{kind, in_flight, lost_by}, cause);
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

@@ -9,8 +9,7 @@
 #include "raft/sim/trace.h"
 #include "raft/sim/world.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 struct ImportedMessageEnd;
 struct ImportedInput;
@@ -201,5 +200,4 @@ class Simulator {
     std::uint64_t cause_ = 0; // the number of the event that caused the current activity
 };
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

@@ -5,8 +5,7 @@
 
 #include "raft/sim/simulator.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 namespace {
 
 // Clients do not know the spare servers.
@@ -248,5 +247,4 @@ void Simulator::finish_request(Client& client, ClientEvent::Kind kind, NodeId re
     start_next_request(client);
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

@@ -4,8 +4,7 @@
 
 #include "raft/sim/simulator.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 namespace {
 
 // Returns the node's first write that is not on disk yet: the one in progress, or the next to start.
@@ -150,5 +149,4 @@ std::uint32_t Simulator::drop_writes(NodeId node) {
     return held;
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

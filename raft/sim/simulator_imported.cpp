@@ -7,8 +7,7 @@
 #include "raft/sim/simulator.h"
 #include "raft/sim/vote_request.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 namespace {
 
 // Returns the first event after the current time; all earlier ones have been applied.
@@ -198,5 +197,4 @@ void Simulator::apply_imported(NodeId node, const ImportedInput& imported) {
     if (std::holds_alternative<Kill>(input)) set_loss_cause(node);
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

@@ -5,8 +5,7 @@
 #include "raft/sim/lease.h"
 #include "raft/sim/simulator.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 // A timer that expired while its process was paused stays expired, and fires when the process resumes.
 void Simulator::freeze() {
@@ -71,5 +70,4 @@ void Simulator::unfreeze() {
     }
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

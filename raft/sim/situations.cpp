@@ -10,8 +10,7 @@
 #include "raft/sim/network.h"
 #include "raft/sim/world.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 namespace {
 
 using MaybeInputs = std::optional<std::vector<Input>>;
@@ -346,5 +345,4 @@ MaybeInputs inputs_for(Situation situation, const World& world, bool retries) {
     return std::nullopt;
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

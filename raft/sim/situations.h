@@ -8,8 +8,7 @@
 
 #include "raft/sim/world.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 enum class Situation : std::uint8_t {
     SplitVote,          // several nodes start an election in the same term, and none gets a majority (§5.2)
@@ -28,5 +27,4 @@ std::optional<std::vector<Input>> inputs_for(Situation situation, const World& w
 // Also chooses whether that client retries, which it otherwise does; see Request.
 std::optional<std::vector<Input>> inputs_for(Situation situation, const World& world, bool retries);
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

@@ -9,8 +9,7 @@
 #include "raft/sim/input.h"
 #include "raft/sim/time.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 struct NodeTarget {
     raft::NodeId node = 0;
@@ -59,5 +58,4 @@ struct PartTarget {
 // Anything that a text can refer to.
 using TextTarget = std::variant<Target, PartTarget>;
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

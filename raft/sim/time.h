@@ -4,10 +4,7 @@
 #include <cstdint>
 #include <limits>
 
-#include "raft/core/abi.h"
-
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 // Virtual time: integer microseconds since the start of the run. Files use milliseconds.
 using Time = std::int64_t;
@@ -32,5 +29,4 @@ struct Frozen {
     friend bool operator==(const Frozen&, const Frozen&) = default;
 };
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

@@ -2,8 +2,7 @@
 
 #include "raft/sim/input_fields.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 namespace {
 
 struct EventName {
@@ -25,5 +24,4 @@ std::string_view name_of(const TraceEvent& event) {
     return std::visit(EventName{}, event.payload);
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

@@ -14,8 +14,7 @@
 #include "raft/sim/input.h"
 #include "raft/sim/time.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 struct World;
 struct InFlight;
@@ -231,5 +230,4 @@ class Listener {
     StepObserver* step_observer_ = nullptr;
 };
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

@@ -7,8 +7,7 @@
 
 #include "raft/sim/time.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 struct TraceSource {
     // Something that the user should know, such as what was left out.
@@ -28,5 +27,4 @@ struct TraceSource {
     std::vector<Note> notes = {}; // the most important first
 };
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

@@ -1,7 +1,6 @@
 #include "raft/sim/transfer_obstacle.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 std::optional<TransferObstacle> find_transfer_obstacle(const World& world, NodeId transferee) {
     const std::optional<NodeId> leader = current_leader(world);
@@ -13,5 +12,4 @@ std::optional<TransferObstacle> find_transfer_obstacle(const World& world, NodeI
     return node.transfer.transferee == transferee ? std::optional(TransferObstacle::InProgress) : std::nullopt;
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

@@ -6,8 +6,7 @@
 
 #include "raft/sim/world.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 // The reason why leadership cannot be transferred to a node.
 enum class TransferObstacle : std::uint8_t {
@@ -21,5 +20,4 @@ enum class TransferObstacle : std::uint8_t {
 // Returns nullopt if the leader can transfer leadership to this node now (Ongaro's thesis, 3.10).
 std::optional<TransferObstacle> find_transfer_obstacle(const World& world, NodeId transferee);
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

@@ -7,8 +7,7 @@
 #include "raft/sim/logs.h"
 #include "raft/sim/world.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 struct VoteRequest {
     raft::Term term = 0;
@@ -22,5 +21,4 @@ std::optional<VoteRequest> last_vote_request(const World& world, NodeId candidat
 // an imported trace has reported it with a reason.
 std::optional<raft::NodeEvent> reported_refusal(const World& world, NodeId voter, NodeId candidate);
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

@@ -11,8 +11,7 @@
 #include "raft/sim/logs.h"
 #include "raft/sim/simulator.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 namespace {
 
 // Returns the eligible leader with the highest term. Any others have not heard of that term yet.
@@ -165,5 +164,4 @@ raft::ClientId free_client(const World& world) {
     return found.empty() ? 0 : found.front();
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

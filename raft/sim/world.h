@@ -22,8 +22,7 @@
 #include "raft/sim/time.h"
 #include "raft/sim/trace.h"
 
-namespace sim {
-RAFTARIUM_ABI_BEGIN
+namespace sim::inline abi {
 
 // --- State ---
 
@@ -295,5 +294,4 @@ inline bool has_election_timeout_elapsed(const World& world, NodeId node) {
     return to_node_time(server, elapsed) >= election_timeouts(world).min;
 }
 
-RAFTARIUM_ABI_END
-} // namespace sim
+} // namespace sim::inline abi

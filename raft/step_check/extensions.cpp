@@ -4,8 +4,7 @@
 #include <array>
 #include <functional>
 
-namespace step_check {
-RAFTARIUM_ABI_BEGIN
+namespace step_check::inline abi {
 namespace {
 
 // --- Configurations ---
@@ -116,5 +115,4 @@ std::string_view check_leadership(const ObservedStep& step) {
     return first_failure(kLeadershipChecks, step);
 }
 
-RAFTARIUM_ABI_END
-} // namespace step_check
+} // namespace step_check::inline abi

@@ -5,12 +5,10 @@
 
 #include "raft/step_check/transitions.h"
 
-namespace step_check {
-RAFTARIUM_ABI_BEGIN
+namespace step_check::inline abi {
 
 // Each function returns a description of the first error, or an empty string.
 std::string_view check_configurations(const ObservedStep& step); // those that a leader appends or a snapshot records
 std::string_view check_leadership(const ObservedStep& step);     // a leader's evidence that it still leads
 
-RAFTARIUM_ABI_END
-} // namespace step_check
+} // namespace step_check::inline abi

@@ -8,8 +8,7 @@
 #include "raft/step_check/extensions.h"
 #include "raft/step_check/transitions.h"
 
-namespace step_check {
-RAFTARIUM_ABI_BEGIN
+namespace step_check::inline abi {
 namespace {
 
 // --- The node's state ---
@@ -350,5 +349,4 @@ void asserted_step(raft::Node& node, const raft::Event& event, raft::Effects& ou
 }
 #endif
 
-RAFTARIUM_ABI_END
-} // namespace step_check
+} // namespace step_check::inline abi

@@ -6,8 +6,7 @@
 
 #include "raft/core/node.h"
 
-namespace step_check {
-RAFTARIUM_ABI_BEGIN
+namespace step_check::inline abi {
 
 // Checks the transition from `before` to `after` that `event` caused. Returns a description of the first error, or an
 // empty string. Skips checks that depend on a disabled rule.
@@ -30,5 +29,4 @@ inline void asserted_step(raft::Node& node, const raft::Event& event, raft::Effe
 void asserted_step(raft::Node& node, const raft::Event& event, raft::Effects& out);
 #endif
 
-RAFTARIUM_ABI_END
-} // namespace step_check
+} // namespace step_check::inline abi

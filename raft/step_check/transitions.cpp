@@ -6,8 +6,7 @@
 #include "raft/core/membership.h"
 #include "raft/core/replication.h"
 
-namespace step_check {
-RAFTARIUM_ABI_BEGIN
+namespace step_check::inline abi {
 namespace {
 
 // --- Terms, votes and roles ---
@@ -439,5 +438,4 @@ std::string_view check_transfer(const ObservedStep& step) {
     return first_failure(kTransferChecks, step);
 }
 
-RAFTARIUM_ABI_END
-} // namespace step_check
+} // namespace step_check::inline abi

@@ -12,8 +12,7 @@
 #include "raft/core/message.h"
 #include "raft/core/node.h"
 
-namespace step_check {
-RAFTARIUM_ABI_BEGIN
+namespace step_check::inline abi {
 
 // One step of a node as the checks see it: the event, and the state before and after.
 struct ObservedStep {
@@ -178,5 +177,4 @@ std::string_view check_log(const ObservedStep& step);        // which events may
 std::string_view check_commitment(const ObservedStep& step); // commit_index, match_index and next_index
 std::string_view check_transfer(const ObservedStep& step);   // leadership transfer
 
-RAFTARIUM_ABI_END
-} // namespace step_check
+} // namespace step_check::inline abi

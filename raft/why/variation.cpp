@@ -2,8 +2,7 @@
 
 #include "raft/sim/input_group.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 bool is_fault(const sim::Input& input) {
     return sim::traits_of(input).meaning == sim::InputMeaning::Fault;
@@ -101,5 +100,4 @@ sim::Cursor cursor_before(const history::Run& run, history::BranchId branch, sim
     return run.history(branch).keyframe_at_or_before(diverges_at - 1).start;
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

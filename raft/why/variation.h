@@ -7,8 +7,7 @@
 
 #include "raft/history/run.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 // The first `keep` inputs of the original sequence, followed by `then`.
 struct Variation {
@@ -67,5 +66,4 @@ Variation make_variation(const std::vector<sim::TimedInput>& original, std::size
 // Returns a recorded cursor before `diverges_at`, from which a variation that differs from then on can be played.
 sim::Cursor cursor_before(const history::Run& run, history::BranchId branch, sim::Time diverges_at);
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

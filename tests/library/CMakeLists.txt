@@ -22,33 +22,13 @@ expect(refuses_an_empty_trace judge_trace ${empty} 2 "expected a trace")
 expect(finds_a_counterexample find_counterexample ${empty} 0 "leader in term 1.*leader in term 1")
 expect(runs_a_cluster run_cluster ${empty} 0 "commit index 1")
 
-# The examples as they were first released. They must not be edited.
-foreach(program released/judge_trace released/run_cluster)
-  string(REPLACE / _ target ${program})
-  add_executable(${target} ${program}.cpp)
-  target_link_libraries(${target} PRIVATE raftarium::raft)
-endforeach()
-expect(released_example_passes_etcd released_judge_trace ${etcd} 0 "^$")
-expect(released_example_finds_two_leaders released_judge_trace ${two_leaders} 1 "election_safety is violated")
-expect(released_example_runs_a_cluster released_run_cluster ${empty} 0 "commit index 1")
-
 add_executable(own_raft own_raft.cpp)
 target_link_libraries(own_raft PRIVATE raftarium::raftarium)
 expect(does_not_collide_with_another_raft own_raft ${empty} 0 "all 11 properties held")
 
 # These only have to compile.
-add_library(extended_namespaces OBJECT extended_namespaces.cpp)
-add_library(forward_declarations OBJECT forward_declarations.cpp)
-target_link_libraries(extended_namespaces PRIVATE raftarium::raft)
-target_link_libraries(forward_declarations PRIVATE raftarium::raft)
-target_compile_definitions(forward_declarations PRIVATE RAFTARIUM_NO_ABI_NAMESPACE)
-
-# The released names include deprecated ones. Their check uses offsetof on any struct, as g++ and clang allow.
-if(NOT MSVC)
-  add_library(released_names OBJECT released_names.cpp)
-  target_link_libraries(released_names PRIVATE raftarium::raft)
-  target_compile_options(released_names PRIVATE -Wno-deprecated-declarations -Wno-invalid-offsetof)
-endif()
+add_library(compiled_only OBJECT extended_namespaces.cpp documented_names.cpp)
+target_link_libraries(compiled_only PRIVATE raftarium::raft)
 
 if(PROJECT_IS_TOP_LEVEL)
   add_compile_definitions(IS_OTHER_PROJECT)

@@ -170,8 +170,8 @@ def main(root):
                     problem = "call the function of third_party/imgui/outlines.h, which fits every release of Dear ImGui"
                 if (namespace := NAMESPACE.match(line)) and "=" not in line and namespace[1] != namespace_of(path):
                     problem = f"the namespace of this folder is {namespace_of(path)}"
-                if namespace and folder == "raft" and namespace[1] != "raftarium" and lines[number] != "RAFTARIUM_ABI_BEGIN":
-                    problem = "RAFTARIUM_ABI_BEGIN must follow, or a user's symbols may collide (raft/core/abi.h)"
+                if namespace and folder == "raft" and namespace[1] != "raftarium" and "::inline abi" not in line:
+                    problem = f"write namespace {namespace[1]}::inline abi, or a user's symbols may collide with ours"
                 if ASKS_IF_IMPORTED.search(line) and not is_in(path, MAY_ASK_IF_IMPORTED):
                     problem = "ask sim::Capabilities what the run knows and allows"
                 if NAMES_MISTAKE.search(line) and not is_in(path, ["raft/core"]):

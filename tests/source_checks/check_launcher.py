@@ -17,7 +17,7 @@ ENTRIES = re.findall(r"^(\w[^:\n]*):(\w+)=(.*)$", CACHE, re.MULTILINE)  # name, 
 VALUES = {name: value for name, _, value in ENTRIES}
 # These get their defaults, so that the preset and the settings of the user who runs the test do not decide its result.
 RESET = re.compile(r"CMAKE_(BUILD_TYPE|DISABLE_PRECOMPILE_HEADERS|\w+_COMPILER_LAUNCHER)"
-                   r"|RAFTARIUM_(UNITY_BUILD|GROUP_LINES|PGO)")
+                   r"|RAFTARIUM_(UNITY_BUILD|PGO)")
 
 
 def build_rules(*options, **variables):

@@ -14,8 +14,7 @@
 #include "raft/file/text/json_writer.h"
 #include "raft/file/text/splitter.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 // --- The header ---
 
@@ -198,5 +197,4 @@ std::string write_event(const sim::World& world, const sim::TraceEvent& event) {
     return one_line(object) + "\n";
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -10,8 +10,7 @@
 #include "raft/sim/trace.h"
 #include "raft/sim/world.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 // Returns the header line with its newline. The header is a special first event that contains the scenario, so that the
 // run can be replayed exactly; the remaining lines only report the results. It holds only the current branch of the
@@ -35,5 +34,4 @@ std::variant<Scenario, Problem> read_events_header(std::string_view text);
 // A message has its id and contents. An input has the same fields as in a scenario.
 std::string write_event(const sim::World& world, const sim::TraceEvent& event);
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

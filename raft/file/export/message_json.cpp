@@ -5,8 +5,7 @@
 #include "raft/core/message.h"
 #include "raft/file/text/command_text.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 Json endpoint_json(const raft::Message& message, raft::NodeId endpoint) {
@@ -66,5 +65,4 @@ Json entry_json(raft::Index index, const raft::Entry& entry) {
     return {{"index", index}, {"term", entry.term}, {"op", write_command(entry.command)}};
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -4,8 +4,7 @@
 #include "raft/core/message.h"
 #include "raft/file/text/json_writer.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 // Adds "type" (the paper's names, or "ClientRequest" and "ClientReply"), "from" and "to". A client is written as
 // "client 1".
@@ -21,5 +20,4 @@ void add_snapshot(Json& object, const raft::Snapshot& snapshot);
 // { "index": 1, "term": 1, "op": "SET 5" }
 Json entry_json(raft::Index index, const raft::Entry& entry);
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

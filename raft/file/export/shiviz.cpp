@@ -7,8 +7,7 @@
 #include "raft/file/text/command_text.h"
 #include "raft/sim/network.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 using MessageEventKind = sim::MessageEvent::Kind;
@@ -82,5 +81,4 @@ std::string ShivizLog::write(const sim::TraceEvent& event) {
            std::visit(DescribeEvent{}, event.payload) + '\n';
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -19,8 +19,7 @@
 
 #include "raft/sim/trace.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 class ShivizLog {
   public:
@@ -39,5 +38,4 @@ class ShivizLog {
     std::map<sim::MessageId, Clock> sent_; // the sender's clock for each message in flight
 };
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -10,8 +10,7 @@
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 // Writes `,` and then `"key": [ … ]` on a new line, with one element per line.
@@ -193,5 +192,4 @@ std::string write_state(const sim::World& world, std::span<const ReportedViolati
            write_list("violations", violations, violation_json) + "\n}\n";
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -8,8 +8,7 @@
 
 #include "raft/sim/world.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 // A safety property that a run violated, with the evidence.
 struct ReportedViolation {
@@ -28,5 +27,4 @@ std::string write_state(const sim::World& world, std::span<const ReportedViolati
 std::string_view name_of(raft::Role role);
 std::string_view name_of(sim::Client::State state);
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

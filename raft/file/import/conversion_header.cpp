@@ -4,8 +4,7 @@
 
 #include "raft/file/text/json_writer.h"
 
-namespace file::detail {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi::detail {
 namespace {
 
 constexpr std::int64_t kMaxClockStart = 1'000'000'000'000'000'000;
@@ -62,5 +61,4 @@ sim::TraceSource read_source(const Field& conversion) {
     return source;
 }
 
-RAFTARIUM_ABI_END
-} // namespace file::detail
+} // namespace file::inline abi::detail

@@ -6,8 +6,7 @@
 #include "raft/file/text/field.h"
 #include "raft/sim/trace_source.h"
 
-namespace file::detail {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi::detail {
 
 // Adds the key to the line "cluster", with which `events` must begin. The notes are included only if `source` doubts
 // leaders or states. Otherwise an unrelated line in a log would change its trace, through the count of skipped lines.
@@ -15,5 +14,4 @@ void add_to_header(const sim::TraceSource& source, std::string& events);
 
 sim::TraceSource read_source(const Field& conversion);
 
-RAFTARIUM_ABI_END
-} // namespace file::detail
+} // namespace file::inline abi::detail

@@ -9,8 +9,7 @@
 #include <sstream>
 #include <string>
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 class Scanner {
@@ -125,5 +124,4 @@ std::optional<sim::Time> time_of_seconds(std::string_view text) {
     return std::llround(seconds * static_cast<double>(sim::kSecond));
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -6,8 +6,7 @@
 
 #include "raft/sim/time.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 struct DateTime {
     sim::Time time = 0;    // since 1970; UTC if the text names no zone
@@ -25,5 +24,4 @@ std::optional<DateTime> read_syslog_time(std::string_view text);
 // Reads the number of seconds since 1970 at the start of the text, which may have decimals or an exponent.
 std::optional<sim::Time> time_of_seconds(std::string_view text);
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -17,8 +17,7 @@
 #include "raft/file/text/json_writer.h"
 #include "raft/file/text/splitter.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 // The text of a log line in lower case and without articles, for searching keywords and numbers.
@@ -537,5 +536,4 @@ ConversionResult convert_dslogs(std::string_view text) {
     return DslogsConverter().run(text);
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

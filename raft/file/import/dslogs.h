@@ -12,8 +12,7 @@
 
 #include "raft/file/import/foreign_log.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 struct DslogsLine {
     std::uint64_t time = 0; // tenths of a ms
@@ -28,5 +27,4 @@ std::optional<DslogsLine> read_dslogs_line(std::string_view line);
 
 ConversionResult convert_dslogs(std::string_view text);
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -5,8 +5,7 @@
 #include "raft/file/import/dslogs.h"
 #include "raft/file/text/typed_text.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 bool is_digit(char c) {
@@ -90,5 +89,4 @@ std::optional<DslogsLine> read_dslogs_line(std::string_view line) {
     return parsed;
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -19,8 +19,7 @@
 #include "raft/file/import/etcd_events.h"
 #include "raft/file/text/json_writer.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 // The terms of a node's log entries. Terms up to `start_` are unknown, and 0 also means unknown.
@@ -404,5 +403,4 @@ ConversionResult convert_etcd(std::string_view text) {
     return EtcdConverter().run(text);
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

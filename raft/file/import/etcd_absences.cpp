@@ -7,8 +7,7 @@
 #include <set>
 #include <utility>
 
-namespace file::detail {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi::detail {
 namespace {
 
 using RaftKind = EtcdServerLine::Kind;
@@ -210,5 +209,4 @@ std::vector<PresenceChange> find_absences(const MemberLogs& logs) {
     return AbsenceFinder(logs).changes();
 }
 
-RAFTARIUM_ABI_END
-} // namespace file::detail
+} // namespace file::inline abi::detail

@@ -8,8 +8,7 @@
 
 #include "raft/file/import/etcd_members.h"
 
-namespace file::detail {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi::detail {
 
 struct PresenceChange {
     enum class Kind : std::uint8_t { Stops, FallsSilent, IsHeardAgain };
@@ -21,5 +20,4 @@ struct PresenceChange {
 // The changes of each member are sorted by time. A restart ends an absence without a change of its own.
 std::vector<PresenceChange> find_absences(const MemberLogs& logs);
 
-RAFTARIUM_ABI_END
-} // namespace file::detail
+} // namespace file::inline abi::detail

@@ -9,8 +9,7 @@
 #include "raft/file/text/json_value.h"
 #include "raft/file/text/splitter.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 std::uint64_t number_or_zero(const Field& field) {
@@ -194,5 +193,4 @@ std::size_t remove_undone_events(std::vector<EtcdEvent>& events) {
     return is_undone.size() - events.size();
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

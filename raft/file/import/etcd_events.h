@@ -13,8 +13,7 @@
 #include "raft/file/text/problem.h"
 #include "raft/sim/time.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 struct EtcdMessage {
     std::string type;
@@ -69,5 +68,4 @@ std::variant<EtcdEvents, Problem> read_etcd_events(std::string_view text);
 // undid in this way, which no other node can have seen, and returns their number.
 std::size_t remove_undone_events(std::vector<EtcdEvent>& events);
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -9,8 +9,7 @@
 
 #include "raft/file/text/splitter.h"
 
-namespace file::detail {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi::detail {
 namespace {
 
 using Kind = EtcdServerLine::Kind;
@@ -401,5 +400,4 @@ MemberLogs read_member_logs(std::string_view text, Conversion& conversion) {
     return logs;
 }
 
-RAFTARIUM_ABI_END
-} // namespace file::detail
+} // namespace file::inline abi::detail

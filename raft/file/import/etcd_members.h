@@ -9,8 +9,7 @@
 #include "raft/file/import/etcd_server_line.h"
 #include "raft/file/import/foreign_log.h"
 
-namespace file::detail {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi::detail {
 
 struct RaftLine {
     EtcdServerLine line;
@@ -31,5 +30,4 @@ bool starts_from_backup(const EtcdServerLine& line);
 // Adds notes to `conversion` about the lines that are left out or reordered.
 MemberLogs read_member_logs(std::string_view text, Conversion& conversion);
 
-RAFTARIUM_ABI_END
-} // namespace file::detail
+} // namespace file::inline abi::detail

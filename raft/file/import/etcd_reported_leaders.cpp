@@ -2,8 +2,7 @@
 
 #include <algorithm>
 
-namespace file::detail {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi::detail {
 namespace {
 
 // etcd logs "lost leader" after most of these, but not after a restart, and an excerpt may leave that line out.
@@ -53,5 +52,4 @@ void ReportedLeaders::stop_following(const std::string& member, std::vector<Chan
     if (!has_follower && shown_.erase(leader) > 0) changes.push_back({leader, member, std::nullopt});
 }
 
-RAFTARIUM_ABI_END
-} // namespace file::detail
+} // namespace file::inline abi::detail

@@ -10,8 +10,7 @@
 
 #include "raft/file/import/etcd_server_line.h"
 
-namespace file::detail {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi::detail {
 
 class ReportedLeaders {
   public:
@@ -46,5 +45,4 @@ class ReportedLeaders {
     std::set<std::string> mentioned_;          // the leaders that have had a change
 };
 
-RAFTARIUM_ABI_END
-} // namespace file::detail
+} // namespace file::inline abi::detail

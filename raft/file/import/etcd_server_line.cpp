@@ -9,8 +9,7 @@
 #include "raft/file/import/date_time.h"
 #include "raft/file/text/splitter.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 using Kind = EtcdServerLine::Kind;
@@ -231,11 +230,9 @@ bool is_etcd_server_log(std::string_view text) {
     return found;
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi
 
-namespace file::detail {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi::detail {
 
 std::optional<EtcdProcessLine> read_etcd_process_line(std::string_view line) {
     using enum EtcdProcessLine::Kind;
@@ -267,5 +264,4 @@ std::optional<EtcdProcessLine> read_etcd_process_line(std::string_view line) {
     return found;
 }
 
-RAFTARIUM_ABI_END
-} // namespace file::detail
+} // namespace file::inline abi::detail

@@ -14,8 +14,7 @@
 #include "raft/core/types.h"
 #include "raft/sim/time.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 struct EtcdServerLine {
     enum class Kind : std::uint8_t {
@@ -72,11 +71,9 @@ std::optional<EtcdServerLine> read_etcd_server_line(std::string_view line);
 
 bool is_etcd_server_log(std::string_view text);
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi
 
-namespace file::detail {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi::detail {
 
 // A line that the etcd server writes itself, and not its raft library.
 struct EtcdProcessLine {
@@ -91,5 +88,4 @@ struct EtcdProcessLine {
 // Returns nullopt for a line of no known kind that does not name its author either.
 std::optional<EtcdProcessLine> read_etcd_process_line(std::string_view line);
 
-RAFTARIUM_ABI_END
-} // namespace file::detail
+} // namespace file::inline abi::detail

@@ -18,8 +18,7 @@
 #include "raft/file/import/etcd_reported_leaders.h"
 #include "raft/file/text/json_writer.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 using Kind = EtcdServerLine::Kind;
@@ -474,5 +473,4 @@ ConversionResult convert_etcd_server_log(std::string_view text) {
     return ServerLogConverter().run(text);
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

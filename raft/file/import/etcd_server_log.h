@@ -6,10 +6,8 @@
 
 #include "raft/file/import/foreign_log.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 ConversionResult convert_etcd_server_log(std::string_view text);
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

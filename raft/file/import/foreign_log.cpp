@@ -11,8 +11,7 @@
 #include "raft/file/text/text_encoding.h"
 #include "raft/file/text/typed_text.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 bool is_etcd_state_event(std::string_view line) {
@@ -129,5 +128,4 @@ ConversionResult convert(ForeignLog kind, std::string_view log) {
     return result;
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -13,8 +13,7 @@
 #include "raft/file/text/problem.h"
 #include "raft/sim/trace_source.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 enum class ForeignLog { Dslogs, Etcd, Tlc };
 
@@ -51,5 +50,4 @@ struct Conversion {
 using ConversionResult = std::variant<Conversion, Problem>;
 ConversionResult convert(ForeignLog kind, std::string_view log);
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -4,8 +4,7 @@
 
 #include "raft/core/foreign_command.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 using raft::NodeEventKind;
@@ -123,5 +122,4 @@ void infer_node_events(const raft::Node& before, const raft::Node& after,
     diff.compare_progress();
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -5,13 +5,11 @@
 
 #include "raft/sim/imported_trace.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 // Appends the events that explain the change from `before` to `after`, in the order in which Raft performs them. The
 // events carry no reasons.
 void infer_node_events(const raft::Node& before, const raft::Node& after,
                        std::vector<sim::ImportedStep::ReportedEvent>& node_events);
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -10,8 +10,7 @@
 #include "raft/file/text/typed_text.h"
 #include "raft/sim/imported_trace.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 constexpr std::array<std::string_view, 6> kCheckedKeys{"role", "term", "voted_for", "commit", "applied", "log"};
@@ -129,5 +128,4 @@ std::optional<Problem> find_misspelt_key(const sim::Config& config) {
     return problem;
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -13,8 +13,7 @@
 #include "raft/file/text/problem.h"
 #include "raft/sim/config.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 struct MisspeltKey {
     std::string written;
@@ -60,5 +59,4 @@ std::optional<Problem> find_misspelt_key(const sim::Config& config);
 // Reports the first misspelt key in the files of one run.
 std::optional<TraceFileProblem> find_misspelt_key_in_files(std::span<const TraceFile> files);
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

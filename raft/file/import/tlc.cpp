@@ -15,8 +15,7 @@
 #include "raft/file/text/json_writer.h"
 #include "raft/file/text/splitter.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 // --- TLA+ values ---
@@ -570,5 +569,4 @@ ConversionResult convert_tlc(std::string_view text) {
     return TlcConverter(read_states(text)).run();
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

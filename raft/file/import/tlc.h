@@ -9,10 +9,8 @@
 
 #include "raft/file/import/foreign_log.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 ConversionResult convert_tlc(std::string_view text);
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

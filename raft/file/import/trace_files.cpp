@@ -13,8 +13,7 @@
 #include "raft/file/text/text_encoding.h"
 #include "raft/sim/imported_trace.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 using ImportResult = std::variant<ImportedRun, TraceFileProblem>;
@@ -131,5 +130,4 @@ ImportResult import_files(std::span<const TraceFile> files, std::optional<Foreig
     return files.size() == 1 ? import_trace(files.front()) : import_traces(files);
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -12,8 +12,7 @@
 #include "raft/file/scenario/scenario.h"
 #include "raft/file/text/problem.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 struct TraceFile {
     std::string name;
@@ -43,5 +42,4 @@ bool is_importable(const std::string& text);
 std::variant<ImportedRun, TraceFileProblem> import_files(std::span<const TraceFile> files,
                                                          std::optional<ForeignLog> format = std::nullopt);
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -8,8 +8,7 @@
 #include "raft/file/text/typed_text.h"
 #include "raft/sim/imported_trace.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 constexpr std::string_view kFirstEvent = "cluster"; // the name of a trace's first event
@@ -140,5 +139,4 @@ std::string write_embedded_trace(const sim::SharedTrace& trace) {
     return text + "\n  ]";
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

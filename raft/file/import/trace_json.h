@@ -15,8 +15,7 @@
 #include "raft/file/text/problem.h"
 #include "raft/sim/config.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 // For error messages: explains how to open another program's log.
 inline constexpr std::string_view kTraceHint =
@@ -34,5 +33,4 @@ std::string write_embedded_trace(const sim::SharedTrace& trace);
 // Reads a whole trace file, or returns the problem with its first invalid line.
 std::variant<Scenario, Problem> read_trace(std::string_view text);
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -10,8 +10,7 @@
 #include "raft/file/text/json_value.h"
 #include "raft/sim/disk_check.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 bool is_null_field(const Field& field) {
@@ -183,5 +182,4 @@ raft::Index find_surviving_snapshot(const Field& list, bool has_dummy, const raf
     return snapshot_index;
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -8,8 +8,7 @@
 #include "raft/core/log.h"
 #include "raft/file/text/field.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 // Limits the total work of reading a trace, because a short malicious file could describe huge logs.
 class WorkBudget {
@@ -66,5 +65,4 @@ raft::Index infer_snapshot_index(const Field& list, const raft::Log& old_log, ra
 raft::Index find_surviving_snapshot(const Field& list, bool has_dummy, const raft::Log& old_log,
                                     raft::Index snapshot_index, WorkBudget& budget);
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -12,8 +12,7 @@
 #include "raft/file/text/json_value.h"
 #include "raft/file/text/splitter.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 struct Line {
@@ -174,5 +173,4 @@ std::variant<MergedText, TraceFileProblem> merge_traces(std::span<const TraceFil
     return TraceMerger(files).run();
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -9,8 +9,7 @@
 
 #include "raft/file/import/trace_files.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 struct LineSource {
     std::size_t file = 0;
@@ -26,5 +25,4 @@ struct MergedText {
 // Each file starts with the event "cluster". The run has the nodes of all of them.
 std::variant<MergedText, TraceFileProblem> merge_traces(std::span<const TraceFile> files);
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -11,8 +11,7 @@
 #include "raft/file/text/typed_text.h"
 #include "raft/sim/disk_check.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 // Returns the key that pairs a send with its delivery or loss: the message's id or, if it has none, its type and both
@@ -289,5 +288,4 @@ TraceMessages::EndedMessage TraceMessages::read_delivery_or_loss(const Fields& l
     return {end, send_event.message};
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

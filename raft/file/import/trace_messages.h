@@ -11,8 +11,7 @@
 
 #include "raft/file/import/trace_node.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 class TraceMessages {
   public:
@@ -49,5 +48,4 @@ class TraceMessages {
     std::vector<bool> is_complete_;          // one for each message so far
 };
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -6,8 +6,7 @@
 #include "raft/file/import/trace_log.h"
 #include "raft/file/text/numbers.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 // A name is a string or a number; 3 is the same as "3".
@@ -123,5 +122,4 @@ raft::NodeSet TraceNames::members(const Field& field) const {
     return members;
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

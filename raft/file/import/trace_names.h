@@ -7,8 +7,7 @@
 
 #include "raft/file/text/field.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 class TraceNames {
   public:
@@ -37,5 +36,4 @@ class TraceNames {
     bool has_default_names_ = false; // the trace gives only the number of nodes
 };
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

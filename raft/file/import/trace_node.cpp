@@ -9,8 +9,7 @@
 #include "raft/file/import/trace_log.h"
 #include "raft/sim/disk_check.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 using raft::NodeEventKind;
@@ -560,5 +559,4 @@ void TraceNode::apply_up_to(raft::Index index, const Field& field, TraceCluster&
     node_.last_applied = index; // as reported, even if it goes back or lies beyond the log
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -12,8 +12,7 @@
 #include "raft/file/text/field.h"
 #include "raft/sim/imported_trace.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 // State shared by all nodes of the trace.
 struct TraceCluster {
@@ -127,5 +126,4 @@ class TraceNode {
     bool vote_missing_ = false; // true if the vote is unreported in at least one term
 };
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

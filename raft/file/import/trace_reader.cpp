@@ -15,8 +15,7 @@
 #include "raft/sim/input_fields.h"
 #include "raft/sim/world.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 // --- Inputs that affect processes and links ---
@@ -519,5 +518,4 @@ std::shared_ptr<const sim::ImportedTrace> TraceReader::finish(std::string text) 
     return std::make_shared<const sim::ImportedTrace>(std::move(trace_));
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

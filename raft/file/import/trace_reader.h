@@ -19,8 +19,7 @@
 #include "raft/sim/input.h"
 #include "raft/sim/input_group.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 // Reads the time of a line: milliseconds with any number of decimals, or a date. Truncates it to microseconds.
 sim::Time read_timestamp(const Field& field);
@@ -92,5 +91,4 @@ class TraceReader {
     std::map<std::uint64_t, std::uint64_t> event_numbers_; // maps the file's event numbers to the simulator's
 };
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -3,8 +3,7 @@
 #include <map>
 #include <utility>
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 struct Election {
@@ -87,5 +86,4 @@ void count_votes(sim::ImportedTrace& trace, raft::NodeSet nodes_reporting_votes)
     }
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

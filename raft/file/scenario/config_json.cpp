@@ -11,8 +11,7 @@
 #include "raft/file/text/typed_text.h"
 #include "raft/sim/input.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 // --- Timing ---
 
@@ -248,5 +247,4 @@ Json rules_json(raft::RuleSet rules) {
     return list;
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

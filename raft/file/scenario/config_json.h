@@ -13,8 +13,7 @@
 #include "raft/sim/config.h"
 #include "raft/sim/disk_check.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 // --- The timing of a scenario and of its "timing" inputs ---
 
@@ -92,5 +91,4 @@ Json mistakes_json(raft::MistakeSet mistakes);
 sim::TimeMode read_time_mode(const Field& field);
 std::string_view name_of(sim::TimeMode time_mode);
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

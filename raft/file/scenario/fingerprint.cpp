@@ -2,8 +2,7 @@
 
 #include <initializer_list>
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 class Fingerprint {
@@ -68,5 +67,4 @@ std::uint64_t fingerprint(const sim::World& world) {
     return hash.value();
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

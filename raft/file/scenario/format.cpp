@@ -6,8 +6,7 @@
 #include "raft/file/scenario/input_groups.h"
 #include "raft/sim/input_fields.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 // Returns `version` if its feature is used, else the first version.
@@ -153,5 +152,4 @@ int required_format(const sim::Input& input) {
     return std::visit([]<class InputType>(const InputType&) { return sim::InputSchema<InputType>::kFormat; }, input);
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -9,8 +9,7 @@
 
 #include "raft/file/scenario/scenario.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 // Increase this only when an existing key, input or rule changes its meaning. Give a new one this version: an older
 // program rejects it anyway, because it does not know the name.
@@ -24,5 +23,4 @@ std::span<const std::string_view> scenario_keys();
 int required_format(const Scenario& scenario);
 int required_format(const sim::Input& input);
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -12,8 +12,7 @@
 #include "raft/file/text/json_writer.h"
 #include "raft/file/text/numbers.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 // --- Branches ---
 
@@ -208,5 +207,4 @@ std::string write_bookmark(const sim::Bookmark& bookmark) {
     return "{ \"at\": " + write_milliseconds(bookmark.at) + actions + name + " }";
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

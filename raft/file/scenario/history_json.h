@@ -8,8 +8,7 @@
 #include "raft/file/text/field.h"
 #include "raft/sim/bookmark.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 // Each branch forks from the scenario itself or from an earlier branch. All other fields of `scenario` must already
 // have been read.
@@ -24,5 +23,4 @@ std::uint32_t read_action_count(const Field& count);
 std::vector<sim::Bookmark> read_bookmarks(const Field& list);
 std::string write_bookmark(const sim::Bookmark& bookmark);
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -12,8 +12,7 @@
 #include "raft/sim/disk_check.h"
 #include "raft/sim/initial_state.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 using sim::DiskFault;
@@ -324,5 +323,4 @@ std::optional<raft::Entry> parse_entry(std::string_view text) {
     return entry;
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

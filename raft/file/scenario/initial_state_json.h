@@ -6,8 +6,7 @@
 #include "raft/file/text/json_writer.h"
 #include "raft/sim/config.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 // Reads the three keys into `config`, whose nodes and rules must already be set. It reports any inconsistency that
 // sim::find_problem() or sim::find_state_problem() finds.
@@ -16,5 +15,4 @@ void read_initial_state(const Fields& fields, sim::Config& config);
 // Returns an object with the keys "leader" and "commit_index", as far as they are needed.
 Json initial_states_json(const sim::Config& config);
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

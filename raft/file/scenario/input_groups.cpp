@@ -5,8 +5,7 @@
 
 #include "raft/sim/input_group.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 // Counts the leading FireTimer inputs up to the first node that repeats. An input that names "the leader" instead of a
@@ -57,5 +56,4 @@ bool input_groups_match_guess(const std::vector<sim::TimedInput>& inputs) {
     return guessed == inputs;
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -6,8 +6,7 @@
 
 #include "raft/sim/input.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 // Sets `same_action` of each input. Adjacent inputs of the same kind and time, such as two kills, become one group, and
 // so do the inputs of a situation (sim::size_of_situation). `inputs` must be sorted by time.
@@ -16,5 +15,4 @@ void guess_input_groups(std::vector<sim::TimedInput>& inputs);
 // Returns whether guess_input_groups() would reproduce the groups that these inputs have.
 bool input_groups_match_guess(const std::vector<sim::TimedInput>& inputs);
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -19,8 +19,7 @@
 #include "raft/sim/input_group.h"
 #include "raft/sim/trace.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 // --- Reading one input ---
 
@@ -456,5 +455,4 @@ std::vector<sim::TimedInput> read_relative_inputs(const Field& list, int nodes, 
                            [nodes](const Field& field) { return read_relative_input(field, nodes); });
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

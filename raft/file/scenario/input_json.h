@@ -10,8 +10,7 @@
 #include "raft/file/text/json_writer.h"
 #include "raft/sim/input.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 inline constexpr std::string_view kSameAction = "same_action"; // see sim::TimedInput; not in format 1
 
@@ -34,5 +33,4 @@ std::vector<sim::TimedInput> read_relative_inputs(const Field& list, int nodes, 
 // Applies the input to `current_timing`. Returns false if the input does not set the timing.
 bool update_timing(const sim::Input& input, sim::Timing& current_timing);
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -17,8 +17,7 @@
 #include "raft/file/text/splitter.h"
 #include "raft/file/text/typed_text.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 // Returns whether the value is not a scenario at all, as opposed to a scenario with a mistake. Reporting its first
@@ -155,5 +154,4 @@ std::string write_compactly(const Scenario& scenario) {
     return Json::parse(write_scenario(scenario)).dump();
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -15,8 +15,7 @@
 #include "raft/sim/config.h"
 #include "raft/sim/input.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 // A branch shares the history of its parent up to and including the time `at`.
 struct ScenarioBranch {
@@ -69,5 +68,4 @@ std::variant<Scenario, Problem> read_scenario(const JsonValue& value, const std:
 // Writes the scenario without whitespace, for sharing as text. read_scenario restores it exactly.
 std::string write_compactly(const Scenario& scenario);
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -1,7 +1,6 @@
 #include "raft/file/text/base64.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 constexpr std::string_view kAlphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
@@ -38,5 +37,4 @@ std::optional<std::string> decode_base64url(std::string_view encoded) {
     return bytes;
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -5,15 +5,11 @@
 #include <string>
 #include <string_view>
 
-#include "raft/core/abi.h"
-
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 std::string encode_base64url(std::string_view bytes);
 
 // Returns nullopt if a character is not in the alphabet.
 std::optional<std::string> decode_base64url(std::string_view encoded);
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

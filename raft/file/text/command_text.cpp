@@ -8,8 +8,7 @@
 #include "raft/core/foreign_command.h"
 #include "raft/file/text/typed_text.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 constexpr std::string_view kMembers = "members ";
@@ -91,5 +90,4 @@ std::string write_command(const raft::Command& command) {
     return (command.op == raft::Op::Set ? "SET " : "ADD ") + std::to_string(command.number);
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

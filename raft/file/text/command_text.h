@@ -7,8 +7,7 @@
 
 #include "raft/core/configuration.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 // Describes the syntax that parse_command accepts, for error messages.
 inline constexpr std::string_view kCommandForms = "SET n, ADD n or GET with a 64-bit integer n";
@@ -34,5 +33,4 @@ std::optional<raft::Command> parse_members(std::string_view typed);
 // The text that write_command uses for a no-op entry. Clients cannot request a no-op.
 inline constexpr std::string_view kNoOp = "no-op";
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -1,7 +1,6 @@
 #include "raft/file/text/csv_splitter.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 std::optional<CsvCell> CsvSplitter::next() {
     if (is_done_) return std::nullopt;
@@ -47,5 +46,4 @@ std::string CsvSplitter::take_rest_of_cell() {
     return text;
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

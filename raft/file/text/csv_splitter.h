@@ -6,10 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "raft/core/abi.h"
-
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 // Where quotes protect separators and line ends.
 enum class CsvQuotes : std::uint8_t {
@@ -45,5 +42,4 @@ class CsvSplitter {
     bool is_done_ = false;
 };
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

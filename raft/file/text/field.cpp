@@ -10,8 +10,7 @@
 #include "raft/file/text/numbers.h"
 #include "raft/file/text/typed_text.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 template <class Integer>
@@ -219,5 +218,4 @@ std::string node_names(int nodes) {
     return nodes == 1 ? first : first + " to " + raft::name_of(static_cast<raft::NodeId>(nodes - 1));
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -18,8 +18,7 @@
 #include "raft/file/text/problem.h"
 #include "raft/sim/config.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 // How object keys are compared. Traces need exact matching, because a logger may add its own keys: "Message" must not
 // match our "message".
@@ -105,5 +104,4 @@ std::optional<raft::NodeId> node_named(std::string_view text, int nodes);
 // The range of valid node names, for error messages: "A to E".
 std::string node_names(int nodes);
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

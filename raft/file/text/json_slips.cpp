@@ -11,8 +11,7 @@
 #include "raft/file/text/problem.h"
 #include "raft/file/text/typed_text.h"
 
-namespace file::detail {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi::detail {
 namespace {
 
 // --- Tokens ---
@@ -316,5 +315,4 @@ std::optional<JsonSlip> find_json_slip(std::string_view text, std::size_t error_
     return SlipFinder(text, first_line).find(error_offset);
 }
 
-RAFTARIUM_ABI_END
-} // namespace file::detail
+} // namespace file::inline abi::detail

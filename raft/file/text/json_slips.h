@@ -7,10 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "raft/core/abi.h"
-
-namespace file::detail {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi::detail {
 
 struct JsonSlip {
     std::size_t offset = 0; // in bytes
@@ -24,5 +21,4 @@ std::optional<JsonSlip> find_json_slip(std::string_view text, std::size_t error_
 // Returns whether this is one of the double quotation marks that word processors and input methods write.
 bool is_typographic_quote(char32_t code);
 
-RAFTARIUM_ABI_END
-} // namespace file::detail
+} // namespace file::inline abi::detail

@@ -11,8 +11,7 @@
 #include "raft/file/text/json_writer.h"
 #include "raft/file/text/typed_text.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 // --- Repairing ---
 
@@ -365,5 +364,4 @@ std::string compact_json(const JsonValue& value) {
     return text;
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

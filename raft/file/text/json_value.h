@@ -9,8 +9,7 @@
 
 #include "raft/file/text/problem.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 // Repairs JSON that people have typed or copied: removes trailing commas, Markdown fences and # comments, and replaces
 // full-width and typographic punctuation with ASCII. Strings are unchanged, as are the comments that nlohmann-json
@@ -63,5 +62,4 @@ std::string describe(const JsonValue& value);
 // Serializes a parsed JSON value on one line, without spaces and with numbers exactly as they were written.
 std::string compact_json(const JsonValue& value);
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -4,8 +4,7 @@
 
 #include "raft/file/text/numbers.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 std::string scalar(const Json& value) {
@@ -53,5 +52,4 @@ Json time_json(sim::Time time) {
     return static_cast<double>(time) / static_cast<double>(sim::kMillisecond);
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -8,8 +8,7 @@
 #include "raft/core/types.h"
 #include "raft/sim/time.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 using Json = nlohmann::ordered_json; // keys stay in the order in which they were written
 
@@ -25,5 +24,4 @@ Json node_json(raft::NodeId node);
 // Returns the time in milliseconds, or null for sim::kNever.
 Json time_json(sim::Time time);
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

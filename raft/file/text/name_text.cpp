@@ -9,8 +9,7 @@
 #include "raft/file/text/problem.h"
 #include "raft/file/text/typed_text.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 // Scenarios, lessons and sentences use these words in place of a node.
@@ -111,5 +110,4 @@ std::string expected_nodes(int nodes, const sim::NodeNames& names) {
     return names.are_letters() ? node_names(nodes) : names.spaced(raft::NodeSet::first(nodes));
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -12,8 +12,7 @@
 
 #include "raft/sim/node_names.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 inline constexpr std::size_t kMaxNameLength = 12; // in characters
 
@@ -46,5 +45,4 @@ std::optional<raft::NodeSet> find_nodes(std::string_view text, int nodes, const 
 // For error messages: "A to E", or "S1 S2 S3".
 std::string expected_nodes(int nodes, const sim::NodeNames& names);
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

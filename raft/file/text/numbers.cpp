@@ -5,8 +5,7 @@
 #include <string>
 #include <system_error>
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 // The parts of a JSON number: value = (negative ? -1 : 1) * digits * 10^(exponent - decimals).
@@ -111,5 +110,4 @@ std::string write_milliseconds(sim::Time time) {
     return text;
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

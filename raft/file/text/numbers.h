@@ -10,8 +10,7 @@
 
 #include "raft/sim/time.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 enum class DecimalError : std::uint8_t {
     NotANumber,   // not a JSON number
@@ -33,5 +32,4 @@ std::variant<sim::Time, MillisecondsError> parse_milliseconds(std::string_view t
 // Writes only as many decimals as needed: "600", "0.5", "12.375".
 std::string write_milliseconds(sim::Time time);
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -1,7 +1,6 @@
 #include "raft/file/text/problem.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 std::size_t sequence_length(unsigned char first) {
@@ -43,5 +42,4 @@ std::string printable_key(std::string_view key) {
     return key.empty() ? "\"\"" : printable(key);
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -8,10 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "raft/core/abi.h"
-
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 struct Problem {
     std::string location; // "inputs[2].groups[0]", "line 3, column 5"
@@ -52,5 +49,4 @@ class FirstProblem {
     std::vector<Problem>* earlier_ = nullptr;
 };
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -5,8 +5,7 @@
 
 #include "raft/file/text/json_value.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 constexpr std::string_view kSpaceBetweenValues = " \t\r\n";
@@ -169,5 +168,4 @@ Problem locate_in_event(const Problem& problem, const EventText& event) {
     return {is_top_level ? line : line + ": " + problem.location, problem.message};
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

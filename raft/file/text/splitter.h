@@ -8,8 +8,7 @@
 #include "raft/file/text/json_value.h"
 #include "raft/file/text/problem.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 // Calls callback(line, number) for each line, with surrounding whitespace removed. Lines are numbered from 1.
 void for_each_line(std::string_view text, auto&& callback) {
@@ -64,5 +63,4 @@ bool starts_like_scenario(std::string_view text);
 // and a column.
 Problem locate_in_event(const Problem& problem, const EventText& event);
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

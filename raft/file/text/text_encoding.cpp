@@ -12,8 +12,7 @@
 #include "raft/core/utf8.h"
 #include "raft/file/text/json_value.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 // --- Prose around the code ---
@@ -428,5 +427,4 @@ raft::Character first_entity(std::string_view text) {
     return {code, end + 1};
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

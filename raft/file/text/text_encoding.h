@@ -8,8 +8,7 @@
 #include "raft/core/utf8.h"
 #include "raft/file/text/problem.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 // Returns UTF-8 without a byte-order mark. Replaces each lone carriage return with a newline and removes prose around
 // fenced JSON. UTF-16 is converted. Legacy encodings are rejected because they are ambiguous; the problem names the
@@ -24,5 +23,4 @@ std::string guess_encodings(std::string_view bytes);
 // Decodes the XML or HTML entity at the start of the text; `bytes` is 0 if there is none. An unknown name is a space.
 raft::Character first_entity(std::string_view text);
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

@@ -2,8 +2,7 @@
 
 #include "raft/core/utf8.h"
 
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 namespace {
 
 constexpr char32_t kFullWidthOffset = 0xFF00 - 0x20; // from ASCII to full-width characters
@@ -79,5 +78,4 @@ bool is_same_name(std::string_view a, std::string_view b) {
     return a == b || normalize_name(a) == normalize_name(b);
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

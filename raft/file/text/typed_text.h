@@ -8,10 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "raft/core/abi.h"
-
-namespace file {
-RAFTARIUM_ABI_BEGIN
+namespace file::inline abi {
 
 // Returns the ASCII equivalent: "A" for a full-width A, a space for any Unicode space. Returns 0 if there is none.
 char to_ascii(char32_t code);
@@ -40,5 +37,4 @@ auto find_name(const Names& names, std::string_view typed) {
     return std::ranges::find_if(names, [&](std::string_view candidate) { return normalize_name(candidate) == name; });
 }
 
-RAFTARIUM_ABI_END
-} // namespace file
+} // namespace file::inline abi

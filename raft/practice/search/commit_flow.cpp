@@ -4,8 +4,7 @@
 #include <functional>
 #include <limits>
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 
 CommitGoal commit_goal_of(const ClusterState& state) {
     CommitGoal goal{.exact = state.nodes_with_commit_index()};
@@ -154,5 +153,4 @@ bool CommitFlow::is_goal(const State& state) const {
     return state.committed >= goal_.committed;
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

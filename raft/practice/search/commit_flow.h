@@ -12,8 +12,7 @@
 
 #include "raft/practice/search/log_tree.h"
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 
 // What a run must reach, beyond the logs and the leaders.
 struct CommitGoal {
@@ -97,5 +96,4 @@ class CommitFlow {
     std::vector<Deadline> deadlines_;
 };
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

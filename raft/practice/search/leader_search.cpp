@@ -8,8 +8,7 @@
 #include <span>
 #include <utility>
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 namespace {
 
 class LeaderSearch {
@@ -364,5 +363,4 @@ std::vector<Leadership> ShortState::restored(std::vector<Leadership> leaderships
     return leaderships;
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

@@ -9,8 +9,7 @@
 #include "raft/practice/leaderships.h"
 #include "raft/practice/search/commit_flow.h"
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 
 // An extra leader is the leader of a term that the state does not show. If their number is unlimited, the search is
 // relaxed: they may also append hidden entries. That covers more than Raft can do, so only Impossible is then reliable.
@@ -58,5 +57,4 @@ class ShortState {
     std::array<Index, raft::kMaxNodes> early_commit_indexes_{};
 };
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

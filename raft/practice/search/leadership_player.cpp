@@ -10,8 +10,7 @@
 #include "raft/sim/initial_state.h"
 #include "raft/sim/logs.h"
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 namespace {
 
 using MoveKind = explore::Move::Kind;
@@ -369,5 +368,4 @@ std::optional<PlayedRun> play_to_state(std::vector<Leadership> leaderships, cons
     return is_in_state(player, state) ? std::optional(player.finished_run(std::move(leaderships))) : std::nullopt;
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

@@ -6,8 +6,7 @@
 
 #include "raft/practice/leaderships.h"
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 
 // See play_leaderships(). The leaders commit whatever they can.
 std::optional<PlayedRun> play_from(sim::Config config, std::vector<Leadership> leaderships, const Logs& final_terms);
@@ -17,5 +16,4 @@ std::optional<PlayedRun> play_from(sim::Config config, std::vector<Leadership> l
 std::optional<PlayedRun> play_to_state(std::vector<Leadership> leaderships, const ClusterState& state,
                                        Index assumed_entries);
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

@@ -10,8 +10,7 @@
 #include "raft/explore/tables.h"
 #include "raft/practice/cluster_state.h"
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 
 using LogId = std::size_t; // 0 is the empty log
 
@@ -162,5 +161,4 @@ class LogTree {
     std::vector<KnownTerm> known_terms_;
 };
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

@@ -8,8 +8,7 @@
 #include "raft/core/join.h"
 #include "raft/practice/typed/words.h"
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 namespace {
 
 using enum Token::Kind;
@@ -518,5 +517,4 @@ std::variant<TypedEntries, LogsProblem> read_cells(std::span<const Tokens> rows,
     return entries_in(std::move(grid), rows[0], indexes);
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

@@ -7,8 +7,7 @@
 #include "raft/practice/logs.h"
 #include "raft/practice/typed/tokens.h"
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 
 // Returns the number of entries before the first of these indexes, which may be none.
 inline Index omitted_entries(Tokens indexes) {
@@ -25,5 +24,4 @@ struct TypedEntries {
 // `rows` has the cells of each log, and `indexes` those of the row of indexes, if there is one.
 std::variant<TypedEntries, LogsProblem> read_cells(std::span<const Tokens> rows, Tokens indexes);
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

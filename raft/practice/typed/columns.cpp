@@ -4,8 +4,7 @@
 
 #include "raft/practice/typed/words.h"
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 namespace {
 
 using enum Token::Kind;
@@ -180,5 +179,4 @@ std::optional<LogsProblem> read_named_columns(TypedRows& rows) {
     return problem;
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

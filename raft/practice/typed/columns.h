@@ -5,12 +5,10 @@
 
 #include "raft/practice/typed/rows.h"
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 
 // Settles each such header, and moves the values in those columns from the cells of the rows below it to their facts
 // and remarks. Returns a problem if it is not certain which value stands in which column.
 std::optional<LogsProblem> read_named_columns(TypedRows& rows);
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

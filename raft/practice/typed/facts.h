@@ -7,8 +7,7 @@
 
 #include "raft/practice/typed/tokens.h"
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 
 enum class StateKey : std::uint8_t {
     None,
@@ -50,5 +49,4 @@ struct NodeFacts {
     bool add(const Fact& fact);
 };
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

@@ -7,8 +7,7 @@
 #include "raft/practice/typed/shape.h"
 #include "raft/practice/typed/words.h"
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 namespace {
 
 using enum Token::Kind;
@@ -159,5 +158,4 @@ void label_rows_below_header(TypedRows& rows) {
     }
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

@@ -5,8 +5,7 @@
 
 #include "raft/practice/typed/rows.h"
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 
 // Returns the numbers of a row of indexes.
 std::vector<Token> indexes_in(const TypedRow& row);
@@ -21,5 +20,4 @@ void find_index_rows(TypedRows& rows);
 // Below a header whose first column is "server" or empty, the first number of a row without a label is its label.
 void label_rows_below_header(TypedRows& rows);
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

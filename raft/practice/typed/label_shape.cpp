@@ -6,8 +6,7 @@
 #include "raft/file/text/typed_text.h"
 #include "raft/practice/typed/words.h"
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 namespace {
 
 using enum Token::Kind;
@@ -106,5 +105,4 @@ bool names_several_nodes(Tokens label) {
     return std::ranges::count_if(label, is_node_name) > 1 || std::ranges::any_of(label, is_range);
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

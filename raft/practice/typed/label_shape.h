@@ -6,8 +6,7 @@
 
 #include "raft/practice/typed/rows.h"
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 
 struct LabelShape {
     enum class Kind : std::uint8_t {
@@ -41,5 +40,4 @@ bool identifies_node(const TypedRow& row);
 // Returns whether the label is a list or a range, such as "S1, S2" or "S3-S5".
 bool names_several_nodes(Tokens label);
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

@@ -8,8 +8,7 @@
 #include "raft/practice/typed/state_lines.h"
 #include "raft/practice/typed/words.h"
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 namespace {
 
 using enum Token::Kind;
@@ -245,5 +244,4 @@ std::optional<LogsProblem> assign_roles(TypedRows& rows) {
     return column_problem ? column_problem : label_problem;
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

@@ -9,12 +9,10 @@
 
 #include "raft/practice/typed/rows.h"
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 
 // Sets `role` in every row, and `other_role` in those that are in doubt. It does so even if it returns a problem, which
 // is one with the table's columns or labels.
 std::optional<LogsProblem> assign_roles(TypedRows& rows);
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

@@ -8,8 +8,7 @@
 #include "raft/practice/typed/label_shape.h"
 #include "raft/practice/typed/words.h"
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 namespace {
 
 using enum Token::Kind;
@@ -421,5 +420,4 @@ void join_labels_above(TypedRows& rows) {
     }
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

@@ -9,8 +9,7 @@
 #include "raft/practice/typed/facts.h"
 #include "raft/practice/typed/tokens.h"
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 
 inline constexpr std::size_t kMaxLabelWords = 3; // more words are a sentence
 
@@ -47,5 +46,4 @@ inline bool may_be_log(const TypedRow& row) {
     return !row.is_merged && row.role.value_or(LineRole::Log) == LineRole::Log;
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

@@ -8,8 +8,7 @@
 #include "raft/practice/typed/cells.h"
 #include "raft/practice/typed/words.h"
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 namespace {
 
 using enum Token::Kind;
@@ -335,5 +334,4 @@ bool TableShape::fits(const LogCandidate& log) const {
     return unlabelled_row_fits(log);
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

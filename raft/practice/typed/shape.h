@@ -6,8 +6,7 @@
 
 #include "raft/practice/typed/label_shape.h"
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 
 // Returns whether the row has entries, or says that it has none, as "-", "[]" and "@3" do.
 bool shows_log(const TypedRow& row);
@@ -72,5 +71,4 @@ class TableShape {
     bool allows_no_label_ = false;
 };
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

@@ -6,8 +6,7 @@
 
 #include "raft/practice/typed/rows.h"
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 
 // Gives the role State to each remark that is fully understood as a statement about the logs' nodes. A current term
 // that belongs to no node in particular is put in doubt. Requires that all rows have a role.
@@ -17,5 +16,4 @@ void find_state_lines(TypedRows& rows);
 // are not used.
 void apply_state_lines(TypedRows& rows);
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

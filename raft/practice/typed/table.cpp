@@ -13,8 +13,7 @@
 #include "raft/practice/typed/state_lines.h"
 #include "raft/practice/typed/words.h"
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 namespace {
 
 using enum Token::Kind;
@@ -283,11 +282,9 @@ std::string with_marker(std::string_view text, const SourceLine& line, std::opti
 }
 
 } // namespace
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail
 
-namespace practice {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi {
 
 std::variant<TypedLogs, LogsProblem> read_typed_logs(std::string_view text) {
     return detail::read_table(text);
@@ -307,5 +304,4 @@ std::string with_role(std::string_view text, std::size_t line, std::optional<Lin
     return detail::with_marker(text, source[line - 1], role);
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice
+} // namespace practice::inline abi

@@ -8,8 +8,7 @@
 #include "raft/file/text/typed_text.h"
 #include "raft/practice/typed/words.h"
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 namespace {
 
 using enum Token::Kind;
@@ -486,5 +485,4 @@ std::vector<TextRow> split_into_rows(std::string_view text) {
     return rows;
 }
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

@@ -11,8 +11,7 @@
 
 #include "raft/practice/logs.h"
 
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 
 struct Token {
     enum class Kind : std::uint8_t {
@@ -97,5 +96,4 @@ struct TextRow {
 // is empty.
 std::vector<TextRow> split_into_rows(std::string_view text);
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

@@ -4,10 +4,7 @@
 
 #include <string_view>
 
-#include "raft/core/abi.h"
-
-namespace practice::detail {
-RAFTARIUM_ABI_BEGIN
+namespace practice::inline abi::detail {
 
 inline constexpr std::string_view kNodeWords = "server node peer replica member machine process host 节点 服务器";
 inline constexpr std::string_view kNameWords = "name id servers nodes 名称 名字";
@@ -37,5 +34,4 @@ inline constexpr std::string_view kSummaryWords =
     "total totals sum count copies replicas servers nodes majority quorum length acks votes command commands cmd op "
     "value values 合计 总计 总数 副本数 节点数 多数 长度 命令";
 
-RAFTARIUM_ABI_END
-} // namespace practice::detail
+} // namespace practice::inline abi::detail

@@ -13,8 +13,7 @@
 #include "raft/why/safety/present_leader.h"
 #include "raft/why/safety/voters.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 using Kind = Statement::Kind;
@@ -239,5 +238,4 @@ std::vector<Statement> missing_votes(const history::Run& run, history::BranchTim
     return statements;
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -11,8 +11,7 @@
 #include "raft/why/answers/played.h"
 #include "raft/why/answers/statement.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 struct Answer {
     std::vector<Statement> statements; // the outcome first, if there is one; then the reasons, the most important first
@@ -43,5 +42,4 @@ Answer answer_to(const history::Run& run, history::BranchTime position, const Cl
 // Says what has become of a candidate's requests to the members whose votes it lacks. Plays only the past.
 std::vector<Statement> missing_votes(const history::Run& run, history::BranchTime position, NodeId candidate);
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

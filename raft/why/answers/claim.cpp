@@ -10,8 +10,7 @@
 #include "raft/why/safety/pending_messages.h"
 #include "raft/why/safety/present_leader.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 struct IsApplicable {
@@ -241,5 +240,4 @@ std::vector<Claim> false_claims(const std::optional<sim::Target>& subject, const
     return claims;
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

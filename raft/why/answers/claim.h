@@ -11,8 +11,7 @@
 #include "raft/sim/target.h"
 #include "raft/sim/world.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 using raft::NodeId;
 
@@ -117,5 +116,4 @@ bool is_true(const Claim& claim, const sim::World& world);
 // answer is interesting either way. If `subject` is nullopt, the claims are about the cluster.
 std::vector<Claim> false_claims(const std::optional<sim::Target>& subject, const sim::World& world);
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -14,8 +14,7 @@
 #include "raft/why/safety/present_leader.h"
 #include "raft/why/safety/voters.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 namespace {
 
@@ -447,5 +446,4 @@ void Reasons::still_leader(NodeId node) {
     if (!world_.config.options.extensions.contains(raft::Rule::CheckQuorum)) add({.kind = Kind::NoQuorumCheck});
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

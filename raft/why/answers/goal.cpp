@@ -7,8 +7,7 @@
 #include "raft/why/safety/present_leader.h"
 #include "raft/why/safety/voters.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 std::optional<Goal> Goal::of(const Claim& claim, const sim::World& world) {
     if (const auto* answered = std::get_if<IsAnswered>(&claim)) {
@@ -147,5 +146,4 @@ bool Goal::reached(const sim::World& world) {
     return has_led_ || (is_applicable(claim_, world) && is_true(claim_, world));
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

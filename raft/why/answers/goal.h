@@ -7,8 +7,7 @@
 
 #include "raft/why/answers/claim.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 class Goal {
   public:
@@ -71,5 +70,4 @@ class Goal {
     bool has_led_ = false;  // For Leads: the node has become leader since the trial began counting.
 };
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -3,8 +3,7 @@
 #include "raft/history/replay.h"
 #include "raft/sim/input_group.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 using IdleReason = IdleInput::Reason;
@@ -67,5 +66,4 @@ std::optional<IdleInput> newest_input_if_idle(const history::Run& run, history::
     return explain(cursor.world(), inputs[first]);
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

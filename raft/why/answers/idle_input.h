@@ -6,8 +6,7 @@
 
 #include "raft/history/run.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 struct IdleInput {
     enum class Reason : std::uint8_t {
@@ -29,5 +28,4 @@ struct IdleInput {
 // Returns the newest input up to a known position, if neither it nor any other input of its group had an effect.
 std::optional<IdleInput> newest_input_if_idle(const history::Run& run, history::BranchTime position);
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -9,8 +9,7 @@
 #include "raft/why/safety/past_terms.h"
 #include "raft/why/safety/voters.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 using Kind = Statement::Kind;
@@ -155,5 +154,4 @@ std::optional<Statement> decided_term(const history::Run& run, history::BranchTi
     return had_leader ? std::optional(decided) : std::nullopt;
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

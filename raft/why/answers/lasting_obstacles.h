@@ -8,8 +8,7 @@
 #include "raft/sim/world.h"
 #include "raft/why/answers/statement.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 // If the node needs the vote of a member whose log is more up to date, returns a statement that lists all such members.
 // Returns nullopt if a flaw may let it win all the same.
@@ -24,5 +23,4 @@ std::optional<Statement> slow_votes(const sim::World& world, raft::NodeId node);
 std::optional<Statement> decided_term(const history::Run& run, history::BranchTime position, const sim::World& world,
                                       raft::NodeId candidate);
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -10,8 +10,7 @@
 #include "raft/why/safety/present_leader.h"
 #include "raft/why/safety/voters.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 // Returns the nodes whose value is at least `min`.
@@ -427,5 +426,4 @@ void Reasons::no_answer(raft::ClientId id) {
     }
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -7,8 +7,7 @@
 #include "raft/sim/capabilities.h"
 #include "raft/why/answers/trace_facts.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 using Kind = Statement::Kind;
@@ -93,5 +92,4 @@ bool set_quorum(Statement& tally, const raft::Configuration& configuration, cons
     return std::cmp_greater_equal(quorum.agreeing, needed);
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

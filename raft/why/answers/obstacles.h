@@ -8,8 +8,7 @@
 #include "raft/sim/world.h"
 #include "raft/why/answers/statement.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 // Returns why the voter would refuse the request by the rules of Figure 2, or nullopt if it would grant it. For an
 // imported trace, this compares the terms, votes and logs that it reports.
@@ -26,5 +25,4 @@ std::optional<Statement> obstacle_to_commit(const sim::World& world, raft::NodeI
 // the group is the one that is further from its majority.
 bool set_quorum(Statement& tally, const raft::Configuration& configuration, const raft::Options& options);
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

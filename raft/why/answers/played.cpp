@@ -9,8 +9,7 @@
 #include "raft/sim/simulator.h"
 #include "raft/why/safety/present_leader.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 using raft::NodeEventKind;
@@ -354,5 +353,4 @@ void Played::track_role(const sim::Server& server, sim::Time at) {
     leadership->confirmed_round = node.reads.confirmed;
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -13,8 +13,7 @@
 #include "raft/sim/world.h"
 #include "raft/why/answers/goal.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 // How long a run is played on before the claim counts as not reached.
 inline constexpr sim::Time kTrialDuration = 5 * sim::kSecond;
@@ -201,5 +200,4 @@ class Played final : public sim::StepObserver {
     std::array<std::optional<std::size_t>, raft::kMaxNodes> open_leaderships_;
 };
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

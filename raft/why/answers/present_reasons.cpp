@@ -18,8 +18,7 @@
 #include "raft/why/safety/present_leader.h"
 #include "raft/why/safety/voters.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 using Kind = Statement::Kind;
@@ -530,5 +529,4 @@ std::vector<Statement> present_reasons(const history::Run& run, history::BranchT
     return std::move(add.statements);
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

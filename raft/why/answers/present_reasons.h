@@ -5,8 +5,7 @@
 
 #include "raft/why/answers/answer.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 // Returns the main reason, followed by the faults behind it. An obstacle to every election precedes those of the
 // present term. None of them is about the future. `world` is the world at `position`, and `answer` the answer there.
@@ -16,5 +15,4 @@ RAFTARIUM_ABI_BEGIN
 std::vector<Statement> present_reasons(const history::Run& run, history::BranchTime position, const sim::World& world,
                                        const Claim& claim, const Answer& answer);
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

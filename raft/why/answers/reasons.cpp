@@ -6,8 +6,7 @@
 #include "raft/why/answers/obstacles.h"
 #include "raft/why/safety/voters.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 using Kind = Statement::Kind;
@@ -209,5 +208,4 @@ void Reasons::not_arrived(sim::MessageId message) {
          .message = name_of(content.body)});
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

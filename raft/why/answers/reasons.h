@@ -8,8 +8,7 @@
 #include "raft/why/answers/played.h"
 #include "raft/why/answers/statement.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 // Calls `visit` with each node of the set, in order.
 template <class Visit>
@@ -114,5 +113,4 @@ class Reasons {
     const raft::Log* asked_log_ = nullptr;
 };
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -14,8 +14,7 @@
 #include "raft/sim/config.h"
 #include "raft/sim/time.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 struct Statement {
     // The comments name the fields that a kind uses.
@@ -218,5 +217,4 @@ constexpr std::string_view name_of(Statement::Kind kind) {
     return kStatementNames[static_cast<std::size_t>(kind)];
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

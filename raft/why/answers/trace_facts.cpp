@@ -6,8 +6,7 @@
 #include "raft/sim/logs.h"
 #include "raft/sim/membership.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 // Returns nullopt if a trace does not report the node's last entry. An unreported entry has term 0.
@@ -137,5 +136,4 @@ raft::NodeSet votes_for(const sim::World& world, const raft::Node& candidate) {
     return votes;
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -7,8 +7,7 @@
 #include "raft/why/answers/claim.h"
 #include "raft/why/answers/statement.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 // Returns whether the trace reports enough to decide the claim.
 bool is_reported(const Claim& claim, const sim::World& world);
@@ -37,5 +36,4 @@ bool has_newer_log(const sim::World& world, NodeId voter, const sim::VoteRequest
 // too.
 raft::NodeSet votes_for(const sim::World& world, const raft::Node& candidate);
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

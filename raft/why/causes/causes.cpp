@@ -14,8 +14,7 @@
 #include "raft/why/causes/past.h"
 #include "raft/why/variation.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 using history::History;
@@ -311,5 +310,4 @@ void each_effect(const history::History& history, const EventAt& event, sim::Tim
     }
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -6,8 +6,7 @@
 
 #include "raft/history/run.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 // Identifies an event of a run by its branch, time and number.
 struct EventAt {
@@ -40,5 +39,4 @@ void each_effect(const history::History& history, const EventAt& event, sim::Tim
 // a steady load.
 bool starts_chain(const history::Record& record);
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -10,8 +10,7 @@
 #include "raft/why/causes/outages.h"
 #include "raft/why/variation.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 // The maximum number of input groups that a search tests, newest first.
@@ -220,5 +219,4 @@ void add_lasting_faults(const Past& past, const InputSearch& search, sim::Time m
     }
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -8,8 +8,7 @@
 
 #include "raft/why/causes/past.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 using EventNumbers = std::vector<std::uint64_t>;
 
@@ -39,5 +38,4 @@ void add_lasting_settings(const Past& past, const InputSearch& search, EventNumb
 // on. `causes` must hold the causing recent inputs.
 void add_lasting_faults(const Past& past, const InputSearch& search, sim::Time moment, EventNumbers& causes);
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -9,8 +9,7 @@
 #include "raft/why/causes/reasons.h"
 #include "raft/why/variation.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 // Failed elections can repeat indefinitely. After this many, the chain skips to the first of them.
@@ -97,5 +96,4 @@ Chain chain_of(const Past& past, std::uint64_t number, std::size_t max_events) {
     return chain;
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

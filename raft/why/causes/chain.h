@@ -7,8 +7,7 @@
 
 #include "raft/why/causes/past.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 struct ChainLink {
     std::uint64_t number = 0;
@@ -19,5 +18,4 @@ using Chain = std::vector<ChainLink>;
 // Returns the event and its direct and indirect causes, newest first, and at most `max_events` of them.
 Chain chain_of(const Past& past, std::uint64_t number, std::size_t max_events);
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -5,8 +5,7 @@
 #include <utility>
 #include <vector>
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 // Returns the number of the first event of the node's step. Any other event is a step of its own.
@@ -48,5 +47,4 @@ std::optional<Change> change_by(const history::Run& run, const EventAt& event) {
     return change;
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

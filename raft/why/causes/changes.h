@@ -7,8 +7,7 @@
 #include "raft/history/run.h"
 #include "raft/why/causes/causes.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 struct Change {
     sim::Server before;
@@ -19,5 +18,4 @@ struct Change {
 // Replays the run at that time.
 std::optional<Change> change_by(const history::Run& run, const EventAt& event);
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -1,7 +1,6 @@
 #include "raft/why/causes/miscounts.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 using history::Record;
@@ -44,5 +43,4 @@ Miscount miscount_of(const history::History& history, const history::RecordedEve
     return flaws_before(history, event, casts_vote, is(AdoptsTerm));
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -4,8 +4,7 @@
 #include "raft/core/rules.h"
 #include "raft/history/history.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 struct Miscount {
     raft::RuleSet ignored_rules; // as in raft::NodeEvent
@@ -24,5 +23,4 @@ Miscount miscount_of(const history::History& history, const history::RecordedEve
                                                              : miscount_of(history, event).ignored_rules;
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

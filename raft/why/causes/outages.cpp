@@ -6,8 +6,7 @@
 #include "raft/sim/input_group.h"
 #include "raft/why/variation.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 using history::Mark;
@@ -165,5 +164,4 @@ const FaultState& FaultReplay::result() {
     return states_.back();
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

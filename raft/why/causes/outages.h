@@ -10,8 +10,7 @@
 #include "raft/sim/world.h"
 #include "raft/why/causes/past.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 // The numbers of the events that began and ended an outage.
 struct Outage {
@@ -77,5 +76,4 @@ class FaultReplay {
     std::optional<Range> changed_;   // the inputs that were omitted or restored since states_ was updated
 };
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

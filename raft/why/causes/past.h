@@ -10,8 +10,7 @@
 #include "raft/history/run.h"
 #include "raft/sim/capabilities.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 // A recorded event with access to its details. A search without a result returns the empty event, which has number 0
 // and is of no kind, so searches can be chained.
@@ -177,5 +176,4 @@ class Past {
     std::uint64_t end_;
 };
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -7,8 +7,7 @@
 #include "raft/why/causes/outages.h"
 #include "raft/why/variation.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 using enum raft::NodeEventKind;
@@ -235,5 +234,4 @@ PastEvent last_lossy_crash(const Collector& c) {
     return stop && stop.unsaved_state().any() ? stop : PastEvent();
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -11,8 +11,7 @@
 #include "raft/why/causes/causing_inputs.h"
 #include "raft/why/causes/past.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 // Marks a message whose entries did not matter, only its arrival or its term.
 inline constexpr raft::Index kNoEntry = std::numeric_limits<raft::Index>::max();
@@ -134,14 +133,11 @@ std::optional<raft::Configuration> appended_configuration(const PastEvent& event
 // Returns the members, old and new, in the configuration of the event's node just before the event.
 raft::NodeSet members_before(const Collector& c);
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi
 
-namespace why::detail {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi::detail {
 
 // As Reason::entry_index, marks an event that is listed without its own causes.
 inline constexpr raft::Index kNotFollowed = kNoEntry - 1;
 
-RAFTARIUM_ABI_END
-} // namespace why::detail
+} // namespace why::inline abi::detail

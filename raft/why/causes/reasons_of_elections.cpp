@@ -7,8 +7,7 @@
 #include "raft/why/causes/reasons.h"
 #include "raft/why/variation.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 using enum raft::NodeEventKind;
@@ -244,5 +243,4 @@ void add_missing_votes(Collector& c, const Candidacy& candidacy, sim::Time until
     if (would_win(votes)) c.add(lost.events);
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -9,8 +9,7 @@
 #include "raft/why/causes/reasons.h"
 #include "raft/why/variation.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 using enum raft::NodeEventKind;
@@ -223,5 +222,4 @@ void add_commit(Collector& c, raft::NodeId node, raft::Index index) {
     if (node < raft::kMaxNodes) c.add(commit_of(c.past, node, index, c.event.number), index);
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

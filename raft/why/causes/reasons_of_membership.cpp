@@ -6,8 +6,7 @@
 #include "raft/sim/logs.h"
 #include "raft/why/causes/reasons.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 using enum raft::NodeEventKind;
@@ -95,5 +94,4 @@ raft::NodeSet members_before(const Collector& c) {
     return configuration.members.union_with(configuration.old_members);
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -7,8 +7,7 @@
 #include "raft/why/causes/reasons.h"
 #include "raft/why/variation.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 using enum raft::NodeEventKind;
@@ -231,5 +230,4 @@ void add_reply_reasons(Collector& c, const PastEvent& trigger) {
     }
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

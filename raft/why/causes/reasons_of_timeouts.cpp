@@ -6,8 +6,7 @@
 #include "raft/why/causes/reasons.h"
 #include "raft/why/variation.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 using enum raft::NodeEventKind;
@@ -250,5 +249,4 @@ void add_reasons_to_consider_candidate(Collector& c) {
     add_silence(c, contact, search, false);
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -2,8 +2,7 @@
 
 #include <algorithm>
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 ClientsVerdict judge_clients(const history::Operations& requests, const sim::Config&, sim::Time now) {
     ClientsVerdict verdict;
@@ -20,5 +19,4 @@ ClientsVerdict judge_clients(const history::Operations& requests, const sim::Con
     return verdict;
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

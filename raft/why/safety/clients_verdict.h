@@ -7,8 +7,7 @@
 
 #include "raft/history/history.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 struct ClientsVerdict {
     std::size_t answer_count = 0;
@@ -23,5 +22,4 @@ inline ClientsVerdict judge_clients(const history::History& history, sim::Time n
     return judge_clients(history.operations(), history.newest_world().config, now);
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -2,8 +2,7 @@
 
 #include <algorithm>
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 using raft::Index;
@@ -57,5 +56,4 @@ Contradiction contradiction_of(const history::History& history, const check::Vio
     return contradiction;
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -4,8 +4,7 @@
 #include "raft/check/property.h"
 #include "raft/history/history.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 struct Contradiction {
     struct Side {
@@ -24,5 +23,4 @@ struct Contradiction {
 // Searches the history for the time at which each fact arose.
 Contradiction contradiction_of(const history::History& history, const check::Violation& violation);
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

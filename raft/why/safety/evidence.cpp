@@ -7,8 +7,7 @@
 #include "raft/sim/capabilities.h"
 #include "raft/sim/logs.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 using raft::Index;
@@ -163,5 +162,4 @@ raft::RuleSet guards_of(check::Property property, const sim::World& world) {
     }
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -11,8 +11,7 @@
 #include "raft/history/role_changes.h"
 #include "raft/history/run.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 // A won election.
 struct Win {
@@ -65,5 +64,4 @@ bool can_be_judged(check::Property property, const sim::World& world);
 // The rules that protect the property in this world.
 raft::RuleSet guards_of(check::Property property, const sim::World& world);
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -5,8 +5,7 @@
 
 #include "raft/why/safety/voters.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 int failures_survived_with(const sim::World& world, const Voters& voters) {
@@ -41,5 +40,4 @@ bool logs_limit_failures(const sim::World& world) {
     return failures_survived_with(world, voters) > failures_survived(world);
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -3,8 +3,7 @@
 
 #include "raft/sim/world.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 // Returns how many more arbitrary nodes may stop while the others can still elect a leader and commit, or -1 if they
 // already cannot.
@@ -13,5 +12,4 @@ int failures_survived(const sim::World& world);
 // Returns whether that number would be higher if no voter had a more up-to-date log than a candidate.
 bool logs_limit_failures(const sim::World& world);
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -4,8 +4,7 @@
 
 #include "raft/sim/logs.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 raft::Term present_term(const sim::Server& server) {
@@ -51,5 +50,4 @@ bool may_have_been_won(const sim::World& world, raft::Term term, const raft::Con
     return has_entry_of_term(world, term) || std::ranges::any_of(world.servers, may_have_won);
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

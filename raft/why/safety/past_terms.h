@@ -4,8 +4,7 @@
 #include "raft/core/configuration.h"
 #include "raft/sim/world.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 // Returns the nodes that are known to have voted for the candidate in the term, by their present or initial state.
 raft::NodeSet votes_cast_for(const sim::World& world, raft::NodeId candidate, raft::Term term);
@@ -17,5 +16,4 @@ bool has_entry_of_term(const sim::World& world, raft::Term term);
 // so it may have voted for anyone. `configuration` is that of a candidate of the term.
 bool may_have_been_won(const sim::World& world, raft::Term term, const raft::Configuration& configuration);
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

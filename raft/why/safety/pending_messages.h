@@ -7,8 +7,7 @@
 #include "raft/core/message.h"
 #include "raft/sim/world.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 template <class Predicate>
 bool any_pending(const sim::World& world, Predicate matches) {
@@ -45,5 +44,4 @@ inline bool is_vote_pending(const sim::World& world, const raft::Node& candidate
     });
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -2,8 +2,7 @@
 
 #include <algorithm>
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 raft::Term later_term(const sim::World& world, raft::NodeId node) {
     using enum raft::Rule;
@@ -34,5 +33,4 @@ std::optional<raft::NodeId> present_leader(const sim::World& world) {
     return leads ? newest : std::nullopt;
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

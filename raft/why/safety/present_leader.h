@@ -6,8 +6,7 @@
 
 #include "raft/sim/world.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 // Returns the highest term among the node's members if so many are in later terms that it has no majority. Otherwise
 // returns 0, and also if a flaw may let an old leader still commit.
@@ -20,5 +19,4 @@ std::optional<raft::NodeId> newest_leader(const sim::World& world);
 // Like newest_leader, but returns nullopt if that term is over.
 std::optional<raft::NodeId> present_leader(const sim::World& world);
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

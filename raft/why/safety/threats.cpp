@@ -4,8 +4,7 @@
 #include "raft/sim/logs.h"
 #include "raft/why/safety/voters.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 std::vector<Threat> threats_to(const sim::World& world, const sim::EntryId& entry) {
     using enum check::Threat::Prerequisite;
@@ -39,5 +38,4 @@ bool is_committed_unnoticed(const sim::World& world, const sim::EntryId& entry) 
     return members.quorum(copies).is_reached() && check::threats_to(world, entry).empty();
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

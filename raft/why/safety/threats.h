@@ -6,8 +6,7 @@
 #include "raft/core/node.h"
 #include "raft/sim/world.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 // A node that lacks the entry and could still win an election with the votes of these nodes, itself included.
 struct Threat {
@@ -29,5 +28,4 @@ struct Threat {
 // forever. Requires that no rule is disabled.
 bool is_committed_unnoticed(const sim::World& world, const sim::EntryId& entry);
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -8,8 +8,7 @@
 #include "raft/sim/logs.h"
 #include "raft/why/safety/present_leader.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 // Returns the index of the newest committed configuration entry, or 0.
@@ -147,5 +146,4 @@ raft::NodeSet members_in_any_log(const sim::World& world) {
     return all;
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

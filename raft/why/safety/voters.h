@@ -8,8 +8,7 @@
 #include "raft/core/configuration.h"
 #include "raft/sim/world.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 inline bool is_running(const sim::Server& server) {
     return server.up && !server.paused;
@@ -61,5 +60,4 @@ std::vector<MembersInLogs> members_in_logs(const sim::World& world);
 // Returns the members of all those configurations and of the deciding one.
 raft::NodeSet members_in_any_log(const sim::World& world);
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

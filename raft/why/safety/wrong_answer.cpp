@@ -3,8 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 using history::Operation;
@@ -52,5 +51,4 @@ std::optional<WrongAnswer> first_wrong_answer(const history::History& history, s
     return wrong;
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

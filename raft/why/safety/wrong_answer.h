@@ -5,8 +5,7 @@
 
 #include "raft/history/history.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 struct WrongAnswer {
     history::Answer answer;
@@ -21,5 +20,4 @@ struct WrongAnswer {
 // Considers the answers up to and including `now`.
 std::optional<WrongAnswer> first_wrong_answer(const history::History& history, sim::Time now);
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -6,8 +6,7 @@
 #include "raft/sim/logs.h"
 #include "raft/why/safety/voters.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 using raft::NodeEventKind;
@@ -225,5 +224,4 @@ WriteOutcome outcome_of_write(const WriteHistory& write, const history::History&
     return {OutcomeKind::Open, append, holders.size(), world.node_count(), since};
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -6,8 +6,7 @@
 
 #include "raft/history/history.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 // What is known about a client's request that goes through the log. Events are given by their numbers.
 struct WriteHistory {
@@ -45,5 +44,4 @@ struct WriteOutcome {
 // `world` is the world at some time of the simulated run's history. Later events have no influence.
 WriteOutcome outcome_of_write(const WriteHistory& write, const history::History& history, const sim::World& world);
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

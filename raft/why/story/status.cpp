@@ -6,8 +6,7 @@
 #include "raft/why/safety/past_terms.h"
 #include "raft/why/safety/voters.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 Status status_of_election(const sim::World& world) {
@@ -127,5 +126,4 @@ Status status_of(const sim::World& world) {
     return has_futile_election ? minority : Status{Status::Kind::NoMajority};
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

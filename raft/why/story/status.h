@@ -6,8 +6,7 @@
 
 #include "raft/sim/world.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 struct Status {
     enum class Kind : std::uint8_t {
@@ -47,5 +46,4 @@ raft::Quorum reachable_quorum(const sim::World& world, raft::NodeId node);
 // candidates have received all the votes that were given to them, and no other node may have won the term.
 raft::NodeSet candidates_of_split_vote(const sim::World& world);
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

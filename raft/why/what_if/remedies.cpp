@@ -3,8 +3,7 @@
 #include <algorithm>
 #include <optional>
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 using Kind = Statement::Kind;
@@ -96,5 +95,4 @@ std::vector<Remedy> remedies_for(std::span<const Statement> reasons, const sim::
     return remedies;
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -8,12 +8,10 @@
 #include "raft/sim/world.h"
 #include "raft/why/answers/statement.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 // Returns groups of inputs that have an effect in this world, the most specific first. WhatIf finds out by playing
 // whether they help, and which of their inputs are needed.
 std::vector<std::vector<sim::Input>> remedies_for(std::span<const Statement> reasons, const sim::World& world);
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -4,8 +4,7 @@
 
 #include "raft/sim/cursor.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 RuleEffect effect_of_rule(raft::Rule rule, const sim::Config& config, const sim::InputSequence& inputs,
                           sim::Time until) {
@@ -20,5 +19,4 @@ RuleEffect effect_of_rule(raft::Rule rule, const sim::Config& config, const sim:
     return {.matters = first.has_value(), .at = first.value_or(cursor.now())};
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -4,8 +4,7 @@
 #include "raft/sim/config.h"
 #include "raft/sim/input.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 struct RuleEffect {
     bool matters = false;
@@ -16,5 +15,4 @@ struct RuleEffect {
 RuleEffect effect_of_rule(raft::Rule rule, const sim::Config& config, const sim::InputSequence& inputs,
                           sim::Time until);
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -3,8 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 Trial::Trial(const history::Run& run, history::BranchId branch, const Variation& variation, const Goal& goal,
              sim::Time not_before, sim::Time latest)
@@ -42,5 +41,4 @@ bool Trial::advance(std::uint64_t events) {
     return false;
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

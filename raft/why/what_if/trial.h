@@ -10,8 +10,7 @@
 #include "raft/why/answers/goal.h"
 #include "raft/why/variation.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 class Trial {
   public:
@@ -39,5 +38,4 @@ class Trial {
     std::optional<sim::Time> at_;
 };
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

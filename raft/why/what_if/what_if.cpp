@@ -11,8 +11,7 @@
 #include "raft/why/safety/present_leader.h"
 #include "raft/why/what_if/remedies.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 namespace {
 
 using FindingKind = Finding::Kind;
@@ -218,5 +217,4 @@ bool WhatIf::advance(const history::Run& run, std::uint64_t events) {
     return false;
 }
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi

@@ -10,8 +10,7 @@
 #include "raft/why/answers/answer.h"
 #include "raft/why/what_if/trial.h"
 
-namespace why {
-RAFTARIUM_ABI_BEGIN
+namespace why::inline abi {
 
 // A change of the run that makes the claim true.
 struct Finding {
@@ -87,5 +86,4 @@ class WhatIf {
     std::vector<Finding> results_; // those that failed too
 };
 
-RAFTARIUM_ABI_END
-} // namespace why
+} // namespace why::inline abi
