@@ -13,8 +13,8 @@ void grade_class(benchmark::State& state) {
     const std::filesystem::path assets = app::find_assets().value();
     const auto languages = std::get<app::Languages>(app::Languages::load(assets));
     const auto text = app::read_text_file(RAFTARIUM_SOURCE_DIR "/tests/compatibility/assignment-id/assignment.json");
-    const auto assignment = std::get<practice::Assignment>(app::read_assignment(
-        std::get<std::string>(text), std::get<practice::Assignment>(app::load_challenges(assets))));
+    const auto assignment = std::get<app::Assignment>(
+        app::read_assignment(std::get<std::string>(text), std::get<app::Assignment>(app::load_challenges(assets))));
     const auto folder = std::filesystem::temp_directory_path() / ("raftarium-class-" + std::to_string(getpid()));
     std::filesystem::create_directory(folder);
     const auto size = static_cast<int>(state.range(0));

@@ -43,7 +43,7 @@ struct HomeworkOptions {
     std::string language = "en";
 };
 
-using HomeworkHandler = int (*)(const HomeworkOptions&, const practice::Assignment&, const Languages&);
+using HomeworkHandler = int (*)(const HomeworkOptions&, const Assignment&, const Languages&);
 
 // Loads the language and the teacher's copy of the assignment, and calls the handler. Returns the exit code.
 int with_assignment(const HomeworkOptions& options, HomeworkHandler handler) {
@@ -53,12 +53,12 @@ int with_assignment(const HomeworkOptions& options, HomeworkHandler handler) {
     if (const auto* problem = std::get_if<file::Problem>(&loaded))
         return report_bad_input(options.assignment, *problem);
     const auto assets = find_assets();
-    const LoadedAssignment assignment = assignment_of(std::get<LoadedLesson>(loaded).lesson, assets.value_or(""));
+    const LoadedAssignment assignment = load_assignment(std::get<LoadedLesson>(loaded).lesson, assets.value_or(""));
     if (const auto* problem = std::get_if<file::Problem>(&assignment))
         return report_bad_input(options.assignment, *problem);
-    if (std::get<practice::Assignment>(assignment).settings.is_for_students)
+    if (std::get<Assignment>(assignment).settings.is_for_students)
         return report_bad_input(options.assignment, "reading", "is the students' copy, expected the teacher's copy");
-    return handler(options, std::get<practice::Assignment>(assignment), std::get<Languages>(languages));
+    return handler(options, std::get<Assignment>(assignment), std::get<Languages>(languages));
 }
 
 void guard_marks(const HomeworkOptions& options, const Languages& languages) {
@@ -86,8 +86,8 @@ int add_gradebook(const HomeworkOptions& options, Marking& marking) {
     DownloadReader reader({&options.gradebook, 1});
     reader.read_next();
     const std::optional<Gradebook>& book = reader.download().gradebook;
-    const std::vector<MarkRow>& rows = reader.download().rows;
-    if (!book && !rows.empty() && rows.front().status == MarkStatus::TooLarge) {
+    const std::vector<HandInRow>& rows = reader.download().rows;
+    if (!book && !rows.empty() && rows.front().status == HandInStatus::TooLarge) {
         return report_bad_input(
             options.gradebook, "reading",
             fmt::format("is too large, expected at most {} MiB and {} cells", kMaxSheetSize >> 20U, kMaxSheetCells));
@@ -148,7 +148,7 @@ void keep_corrections(const HomeworkOptions& options, const EarlierGrades& earli
     Download corrected;
     corrected.gradebook = *marking.gradebook();
     const auto [conflicting, unmarked] = corrected.gradebook->adopt_corrections(
-        earlier.book, marking.results().grades, earlier.header, practice::max_points(*marking.assignment()));
+        earlier.book, marking.results().grades, earlier.header, max_points(*marking.assignment()));
     std::vector<std::string> notes;
     if (conflicting > 0 && !options.replaces_grades) {
         notes.push_back(fmt::format("grades that differ from those in {}: {}; the ones in this file are kept",
@@ -164,7 +164,7 @@ void keep_corrections(const HomeworkOptions& options, const EarlierGrades& earli
 // Returns whether all marked work is from one student. The members of a group count as one.
 bool is_one_submission(const Marking& marking) {
     std::set<std::string> students;
-    for (const MarkRow& row : marking.rows()) {
+    for (const HandInRow& row : marking.rows()) {
         if (!row.tasks.empty()) students.insert(row.is_group ? "" : row.identity());
     }
     return students.size() <= 1;
@@ -232,7 +232,7 @@ int write_marks(const HomeworkOptions& options, const Marking& marking, const La
     return write_output(options.out, table, kExitSuccess);
 }
 
-int mark(const HomeworkOptions& options, const practice::Assignment& assignment, const Languages& languages) {
+int mark(const HomeworkOptions& options, const Assignment& assignment, const Languages& languages) {
     const auto require_gradebook = [&](const char* option) {
         if (options.gradebook.empty()) throw OptionError{option, "is given alone, expected it with --gradebook"};
     };
@@ -270,8 +270,7 @@ int mark(const HomeworkOptions& options, const practice::Assignment& assignment,
     return write_marks(options, marking, languages.get(options.language));
 }
 
-int print_worksheets(const HomeworkOptions& options, const practice::Assignment& assignment,
-                     const Languages& languages) {
+int print_worksheets(const HomeworkOptions& options, const Assignment& assignment, const Languages& languages) {
     if (!has_paper_questions(assignment)) {
         return report_bad_input(options.assignment, "chapters",
                                 "have only challenges, expected a question that can be answered on paper");

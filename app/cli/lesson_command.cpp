@@ -72,15 +72,14 @@ std::variant<lesson::Lesson, int> load_complete_lesson(const std::string& path) 
 
 // Adds what is wrong with the lesson's tasks to its defects.
 void check_tasks(lesson::CompiledLesson& checked) {
-    if (!practice::has_tasks(checked.lesson)) return;
+    if (!has_tasks(checked.lesson)) return;
     const auto assets = find_assets();
-    const LoadedAssignment assignment = assignment_of(checked.lesson, assets.value_or(""));
+    const LoadedAssignment assignment = load_assignment(checked.lesson, assets.value_or(""));
     if (const auto* problem = std::get_if<file::Problem>(&assignment)) {
         checked.defects.push_back({0, problem->location, problem->message});
         return;
     }
-    std::ranges::move(practice::defects_of(std::get<practice::Assignment>(assignment)),
-                      std::back_inserter(checked.defects));
+    std::ranges::move(defects_of(std::get<Assignment>(assignment)), std::back_inserter(checked.defects));
 }
 
 // Adds a defect for each step that points at a line which the listing of its cluster does not have.

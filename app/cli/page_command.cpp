@@ -29,13 +29,13 @@ ContentOrProblem content_of_lesson(const std::string& text, const std::string& p
     for (const file::Problem& problem : skipped)
         report_notes(path, std::array{"left out " + problem_line("", problem)});
     WebPageContent content = lesson_page_content(std::string(lesson.title.in({})), text, path);
-    if (!practice::has_tasks(lesson)) return content;
-    const LoadedAssignment assignment = assignment_of(lesson, assets);
+    if (!has_tasks(lesson)) return content;
+    const LoadedAssignment assignment = load_assignment(lesson, assets);
     if (const auto* problem = std::get_if<file::Problem>(&assignment)) return *problem;
-    content.text = student_page(std::get<practice::Assignment>(assignment), {}).text;
+    content.text = student_page(std::get<Assignment>(assignment), {}).text;
     if (!lesson.is_homework) return content;
     for (auto& [ending, translation] : content.translations)
-        translation = translation_for_students(std::get<practice::Assignment>(assignment), translation);
+        translation = translation_for_students(std::get<Assignment>(assignment), translation);
     return content;
 }
 

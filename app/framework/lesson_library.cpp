@@ -13,8 +13,8 @@
 #include "app/framework/web_page.h"
 #include "app/system/assets.h"
 #include "app/system/file_system.h"
+#include "app/system/text_hash.h"
 #include "raft/lesson/lesson_json.h"
-#include "raft/practice/assignment.h"
 
 namespace app {
 namespace {
@@ -211,8 +211,7 @@ std::string LessonLibrary::keep_copy(const std::string& path) const {
     const std::optional<WebPageContent> page = read_web_page(*text);
     const WebPageContent content = lesson_page_content("", page ? page->text : *text, path);
     const std::string stem =
-        (copies_folder() / std::to_string(practice::hash_of_text(0, content.text)) / std::filesystem::path(path).stem())
-            .string();
+        (copies_folder() / std::to_string(hash_of_text(0, content.text)) / std::filesystem::path(path).stem()).string();
     for (const auto& [ending, translation] : content.translations) {
         if (write_user_file(stem + ending, translation)) return path;
     }

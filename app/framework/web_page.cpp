@@ -6,8 +6,8 @@
 #include "app/framework/lesson_library.h"
 #include "app/framework/user_json.h"
 #include "app/system/os/system.h"
+#include "app/system/text_hash.h"
 #include "raft/lesson/lesson_json.h"
-#include "raft/practice/assignment.h"
 
 namespace app {
 namespace {
@@ -28,8 +28,7 @@ std::optional<std::string_view> content_element_of(std::string_view html) {
 // does no harm.
 std::string content_as_json(const WebPageContent& content) {
     // Progress in a lesson is stored under the name of its file, and two lessons may have the same title.
-    const std::string stem =
-        fmt::format("{}-{}", file_stem(content.title), practice::hash_of_text(0, content.text) % 100'000);
+    const std::string stem = fmt::format("{}-{}", file_stem(content.title), hash_of_text(0, content.text) % 100'000);
     const nlohmann::json root{
         {"link", content.link}, {"stem", stem}, {"text", content.text}, {"translations", content.translations}};
     std::string escaped;

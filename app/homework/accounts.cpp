@@ -3,15 +3,13 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/homework/assignment/student_names.h"
 #include "raft/core/join.h"
 #include "raft/file/text/field.h"
 #include "raft/file/text/typed_text.h"
-#include "raft/practice/student_names.h"
 
 namespace app {
 namespace {
-
-using practice::folded_name;
 
 constexpr std::string_view kDigits = "0123456789";
 
@@ -40,18 +38,18 @@ bool means_participant(std::string_view name) {
 }
 
 // In anonymous marking, Moodle gives every student the same name: its translation of "Participant". This removes it.
-void remove_anonymous_names(std::vector<MarkRow>& rows) {
+void remove_anonymous_names(std::vector<HandInRow>& rows) {
     std::set<std::string> names;
     std::set<std::string> ids;
     bool is_name_typed = false;
-    for (const MarkRow& row : rows) {
+    for (const HandInRow& row : rows) {
         if (row.account.platform != "moodle" || row.account.name.empty()) continue;
         names.insert(row.account.name);
         ids.insert(row.account.id);
-        if (row.has_hand_in() && practice::names_agree(row.hand_in.student, row.account.name)) is_name_typed = true;
+        if (row.has_hand_in() && names_agree(row.hand_in.student, row.account.name)) is_name_typed = true;
     }
     const bool have_same_name = names.size() == 1 && ids.size() > 1 && !is_name_typed;
-    for (MarkRow& row : rows) {
+    for (HandInRow& row : rows) {
         if (row.account.platform != "moodle") continue;
         if (have_same_name || means_participant(row.account.name)) row.account.name.clear();
         row.is_anonymous = row.account.name.empty();
@@ -67,8 +65,7 @@ bool is_late_in_canvas(std::string_view name) {
 std::optional<Account> canvas_account(std::string_view name) {
     std::vector<std::string_view> parts = file::split_at(name, '_');
     if (is_late_in_canvas(name)) parts.erase(parts.begin() + 1);
-    if (parts.size() < 3 || !is_number(parts[1]) || parts[0] != practice::normalized_student(parts[0]))
-        return std::nullopt;
+    if (parts.size() < 3 || !is_number(parts[1]) || parts[0] != normalized_student(parts[0])) return std::nullopt;
     const bool is_text_or_link = parts.size() == 3 && (parts[2] == "text.html" || parts[2] == "link.html");
     const bool is_attachment = parts.size() > 3 && is_number(parts[2]);
     if (!is_text_or_link && !is_attachment) return std::nullopt;
@@ -128,7 +125,7 @@ struct Guess {
 };
 
 // Returns the guesses for all parts of the row's path, the outermost first.
-std::vector<Guess> guesses_for(const MarkRow& row) {
+std::vector<Guess> guesses_for(const HandInRow& row) {
     std::vector<Guess> guesses;
     std::size_t begin = 0;
     for (const std::string_view part : outer_parts_of(row.file)) {
@@ -144,13 +141,13 @@ std::vector<Guess> guesses_for(const MarkRow& row) {
 // People also name files like that: "hw_3_2026_final.txt", "20261226-class.zip". So a platform's pattern is trusted
 // only in a folder where something confirms it, and no id has two names. Returns the Guess::folder_key() of those
 // folders.
-std::set<std::string> trusted_folders(std::span<const MarkRow> rows, const std::set<std::string>& listed) {
+std::set<std::string> trusted_folders(std::span<const HandInRow> rows, const std::set<std::string>& listed) {
     std::set<std::string> confirmed;
     std::set<std::string> refuted;
     std::map<std::string, std::string> names_seen; // by folder and id
-    for (const MarkRow& row : rows) {
+    for (const HandInRow& row : rows) {
         const auto matches_typed_name = [&](const std::string& text) {
-            return row.has_hand_in() && !text.empty() && practice::names_agree(row.hand_in.student, text);
+            return row.has_hand_in() && !text.empty() && names_agree(row.hand_in.student, text);
         };
         for (const Guess& guess : guesses_for(row)) {
             const Account& account = guess.account;
@@ -282,15 +279,15 @@ std::optional<Submitters> read_autograder_metadata(std::string_view json, std::s
 class GroupCopies {
   public:
     // Returns whether each member gets a copy. The first row past the limit is changed into one that says so.
-    bool admit(MarkRow& row, std::size_t members) {
+    bool admit(HandInRow& row, std::size_t members) {
         constexpr std::size_t kMaxBytes = std::size_t{2} << 20U;
         constexpr std::size_t kBytesPerRow = 1024;
         // The table shows at most one of a student's files and folders without answers.
-        if (row.status == MarkStatus::NoAnswers)
+        if (row.status == HandInStatus::NoAnswers)
             return !std::exchange(row.is_folder ? has_folder_ : has_other_file_, true);
         if (bytes_ > kMaxBytes) return false;
-        bytes_ += members * (kBytesPerRow + row.path.size() + practice::write_hand_in(row.hand_in).size());
-        if (bytes_ > kMaxBytes) row = {.file = row.file, .path = row.path, .status = MarkStatus::TooLarge};
+        bytes_ += members * (kBytesPerRow + row.path.size() + write_hand_in(row.hand_in).size());
+        if (bytes_ > kMaxBytes) row = {.file = row.file, .path = row.path, .status = HandInStatus::TooLarge};
         return true;
     }
 
@@ -354,7 +351,7 @@ Account account_in_record(std::span<const ColumnKind> columns, const Sheet::Reco
     Account account{"form"};
     for (std::size_t column = 0; column < std::min(columns.size(), record.cells.size()); ++column) {
         const std::string cell = file::normalize_text(record[column]);
-        if (cell.empty() || cell.size() > practice::kMaxNameBytes) continue;
+        if (cell.empty() || cell.size() > kMaxNameBytes) continue;
         const ColumnKind kind = columns[column];
         // Microsoft Forms writes "anonymous" for an unknown address.
         if (kind == Email && account.email.empty() && cell.find('@') != std::string::npos)
@@ -363,7 +360,7 @@ Account account_in_record(std::span<const ColumnKind> columns, const Sheet::Reco
             account.number = cell;
         if ((kind == Name || kind == PartOfName) && account.name.empty()) {
             account.name = cell;
-        } else if (kind == PartOfName && account.name.size() <= practice::kMaxNameBytes) {
+        } else if (kind == PartOfName && account.name.size() <= kMaxNameBytes) {
             account.name += ' ' + cell;
         }
     }
@@ -371,11 +368,11 @@ Account account_in_record(std::span<const ColumnKind> columns, const Sheet::Reco
     return account;
 }
 
-void assign_accounts(std::vector<MarkRow>& rows, const Submitters& submitters, const std::set<std::string>& listed) {
+void assign_accounts(std::vector<HandInRow>& rows, const Submitters& submitters, const std::set<std::string>& listed) {
     const std::set<std::string> trusted = trusted_folders(rows, listed);
-    std::vector<MarkRow> assigned;
+    std::vector<HandInRow> assigned;
     std::map<std::string, GroupCopies> copies; // by the ids of the members
-    for (MarkRow& row : rows) {
+    for (HandInRow& row : rows) {
         std::vector<Account> accounts = certain_accounts(row.path, submitters);
         for (const Guess& guess : guesses_for(row)) {
             if (!accounts.empty() || !trusted.contains(guess.folder_key())) continue;

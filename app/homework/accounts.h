@@ -3,15 +3,10 @@
 
 #include <map>
 
+#include "app/homework/assignment/class_marks.h"
 #include "app/system/spreadsheet.h"
-#include "raft/practice/class_marks.h"
 
 namespace app {
-
-using practice::Account;
-using MarkRow = practice::HandInRow;
-using MarkStatus = practice::HandInStatus;
-using MarkFlag = practice::HandInFlag;
 
 // A student in a gradebook.
 struct ListedStudent {
@@ -48,6 +43,6 @@ Account account_in_record(std::span<const ColumnKind> columns, const Sheet::Reco
 
 // Gives rows the accounts and statuses that their paths name. A row of a group is repeated for each member. `listed`
 // has the keys of the gradebook's accounts.
-void assign_accounts(std::vector<MarkRow>& rows, const Submitters& submitters, const std::set<std::string>& listed);
+void assign_accounts(std::vector<HandInRow>& rows, const Submitters& submitters, const std::set<std::string>& listed);
 
 } // namespace app

@@ -4,10 +4,11 @@
 
 #include <algorithm>
 
+#include "app/homework/assignment/student_names.h"
 #include "app/homework/assignment_editor.h"
+#include "app/system/text_hash.h"
 #include "raft/core/utf8.h"
 #include "raft/file/text/typed_text.h"
-#include "raft/practice/student_names.h"
 
 namespace app {
 namespace {
@@ -16,18 +17,18 @@ namespace {
 struct NamedWork {
     std::string key;
     std::string fingerprint;
-    std::string variant; // see practice::variant_name()
+    std::string variant; // see variant_name()
     std::optional<std::string> pin_hash;
     bool has_answers = false;
 };
 
 // Returns the work on all assignments that is stored under any spelling of this name.
 std::vector<NamedWork> work_named(const PracticeProgress& progress, std::string_view name) {
-    const std::string wanted = practice::name_key(name);
+    const std::string wanted = name_key(name);
     std::vector<NamedWork> found;
     for (const auto& [key, work] : progress.all_work()) {
         const std::vector<std::string_view> words = file::split_at(key, ' ');
-        if (words.size() < 2 || practice::name_key(words[1]) != wanted) continue;
+        if (words.size() < 2 || name_key(words[1]) != wanted) continue;
         found.push_back({key, std::string(words[0]), std::string(words[1]), work.pin_hash, !work.answers.empty()});
     }
     return found;
@@ -35,7 +36,7 @@ std::vector<NamedWork> work_named(const PracticeProgress& progress, std::string_
 
 // A slow hash would gain nothing, because a program can try every PIN anyway.
 std::string salted_hash(std::string_view salt, std::string_view pin) {
-    return fmt::format("{}:{:016x}", salt, practice::hash_of_text(practice::hash_of_text(0, salt), pin));
+    return fmt::format("{}:{:016x}", salt, hash_of_text(hash_of_text(0, salt), pin));
 }
 
 std::string salt_of(const std::string& pin_hash) {
@@ -43,19 +44,19 @@ std::string salt_of(const std::string& pin_hash) {
 }
 
 // Returns a name that has this variant. It keeps the typed spaces and capitals, which the variant has lost.
-std::string respelled(const practice::Assignment& assignment, std::string_view typed, const std::string& variant) {
+std::string respelled(const Assignment& assignment, std::string_view typed, const std::string& variant) {
     std::string name;
     std::string_view rest = variant;
     while (!typed.empty()) {
         const std::string_view letter = typed.substr(0, raft::first_character(typed).bytes);
         typed.remove_prefix(letter.size());
-        const std::string folded = practice::variant_name(assignment, letter);
+        const std::string folded = variant_name(assignment, letter);
         const bool agrees = rest.starts_with(folded);
         const std::size_t length = agrees ? folded.size() : raft::first_character(rest).bytes;
         name += agrees ? letter : rest.substr(0, length);
         rest.remove_prefix(length);
     }
-    return rest.empty() && name.size() <= practice::kMaxNameBytes ? name : variant;
+    return rest.empty() && name.size() <= kMaxNameBytes ? name : variant;
 }
 
 } // namespace
@@ -91,9 +92,9 @@ std::string hash_of_chosen_pin(const PracticeProgress& progress, std::string_vie
     return find_pin_hash(progress, name, pin).value_or(salted_hash(random_id(), pin));
 }
 
-SignIn claim_work(PracticeProgress& progress, const practice::Assignment& assignment, const std::string& name,
+SignIn claim_work(PracticeProgress& progress, const Assignment& assignment, const std::string& name,
                   const std::string& pin_hash, Spelling spelling) {
-    const std::string variant = practice::variant_name(assignment, name);
+    const std::string variant = variant_name(assignment, name);
     const auto rank_of = [&](const NamedWork& work) { return std::pair(work.has_answers, work.variant == variant); };
     const std::vector<NamedWork> candidates = work_named(progress, name);
     const NamedWork* best = nullptr;

@@ -28,7 +28,7 @@ std::optional<std::string> find_pin_hash(const PracticeProgress& progress, std::
 // Returns the same, or else a hash with a new salt.
 std::string hash_of_chosen_pin(const PracticeProgress& progress, std::string_view name, std::string_view pin);
 
-// Two spellings of a name may have different variants; see practice::name_key().
+// Two spellings of a name may have different variants; see name_key().
 enum class Spelling : std::uint8_t {
     Any,   // the student continues with the variant that they have begun
     Exact, // the answers of a hand-in fit only its own variant
@@ -36,7 +36,7 @@ enum class Spelling : std::uint8_t {
 
 // Finds or creates the student's work on the assignment. All answers under this name that had no PIN get this one.
 // `pin_hash` may be empty unless the name has Guard::Pin.
-SignIn claim_work(PracticeProgress& progress, const practice::Assignment& assignment, const std::string& name,
+SignIn claim_work(PracticeProgress& progress, const Assignment& assignment, const std::string& name,
                   const std::string& pin_hash, Spelling spelling);
 
 } // namespace app

@@ -17,7 +17,7 @@ namespace {
 
 using file::Json;
 
-std::vector<DraftTask> tasks_in(const practice::Assignment& assignment) {
+std::vector<DraftTask> tasks_in(const Assignment& assignment) {
     std::vector<DraftTask> tasks;
     Json source = Json::parse(assignment.source);
     for (Json& chapter : source["chapters"]) {
@@ -29,7 +29,7 @@ std::vector<DraftTask> tasks_in(const practice::Assignment& assignment) {
             if (step["world"].is_object()) world = step["world"];
             step.erase("world");
             step.erase("points");
-            const practice::Exercise& exercise = assignment.exercises[tasks.size()];
+            const Exercise& exercise = assignment.exercises[tasks.size()];
             tasks.push_back({exercise.id, exercise.points, step.dump(), world.dump(), chapter.dump()});
         }
     }
@@ -102,7 +102,7 @@ std::string unused_id(const std::string& wanted, const auto& tasks) {
 
 } // namespace
 
-AssignmentEditor::AssignmentEditor(const practice::Assignment& shipped)
+AssignmentEditor::AssignmentEditor(const Assignment& shipped)
     : shipped_(&shipped), base_(Json{{"raftarium", file::kLessonFormat}, {"homework", true}}.dump()) {
     renew_id();
 }
@@ -111,14 +111,14 @@ bool AssignmentEditor::is_complete() const {
     return !draft_.tasks.empty() && !file::normalize_text(draft_.title.in({})).empty();
 }
 
-void AssignmentEditor::open(const practice::Assignment& assignment) {
+void AssignmentEditor::open(const Assignment& assignment) {
     Json base = Json::parse(assignment.source);
     for (const char* key : {"title", "about", "sign_in", "chapters"})
         base.erase(key);
     // An older file is identified by its contents. Store that identity, so that its hand-ins still match after edits.
     if (!assignment.has_stored_identity()) {
         base["fingerprint"] = assignment.fingerprint;
-        for (const practice::Exercise& exercise : assignment.exercises)
+        for (const Exercise& exercise : assignment.exercises)
             base["original_tasks"].push_back(exercise.digest);
     }
     base_ = base.dump();
@@ -139,15 +139,15 @@ void AssignmentEditor::renew_id() {
 
 void AssignmentEditor::edit(AssignmentDraft draft) {
     std::string text = write_draft(base_, draft);
-    LoadedAssignment loaded = draft.tasks.empty() ? practice::Assignment{} : read_assignment(text, *shipped_);
+    LoadedAssignment loaded = draft.tasks.empty() ? Assignment{} : read_assignment(text, *shipped_);
     // Every task was valid in its own file, so only a limit of the reader can refuse the change.
     if (std::holds_alternative<file::Problem>(loaded)) return;
-    assignment_ = std::get<practice::Assignment>(std::move(loaded));
+    assignment_ = std::get<Assignment>(std::move(loaded));
     draft_ = std::move(draft);
     text_ = std::move(text);
 }
 
-void AssignmentEditor::add_tasks_of(const practice::Assignment& other) {
+void AssignmentEditor::add_tasks_of(const Assignment& other) {
     Json base = Json::parse(base_);
     Json source = Json::parse(other.source);
     for (const Json& language : source["languages"])
@@ -178,8 +178,8 @@ StoredDraft AssignmentEditor::to_stored() const {
 
 bool AssignmentEditor::restore(const StoredDraft& stored) {
     const LoadedAssignment loaded = read_assignment(stored.text, *shipped_);
-    if (!std::holds_alternative<practice::Assignment>(loaded)) return false;
-    open(std::get<practice::Assignment>(loaded));
+    if (!std::holds_alternative<Assignment>(loaded)) return false;
+    open(std::get<Assignment>(loaded));
     // open() counts the text as saved. If it is, keep that result, whose keys may be in another order.
     if (stored.saved_text != stored.text) saved_text_ = stored.saved_text;
     if (!stored.has_tasks) edit({draft_.title, draft_.instructions, draft_.sign_in});
@@ -191,11 +191,11 @@ std::string random_id() {
     return fmt::format("{:08x}-{:08x}", random(), random());
 }
 
-std::string student_copy(const practice::Assignment& assignment) {
+std::string student_copy(const Assignment& assignment) {
     return indented_json(source_for_students(assignment));
 }
 
-WebPageContent student_page(const practice::Assignment& assignment, std::string_view language) {
+WebPageContent student_page(const Assignment& assignment, std::string_view language) {
     return {std::string(assignment.title.in(language)),
             assignment.is_homework ? student_copy(assignment) : assignment.source};
 }
@@ -204,7 +204,7 @@ DraftTask shipped_task(const std::string& id) {
     return {.id = id, .step = Json{{"id", id}, {"task", {{"challenge", id}}}}.dump()};
 }
 
-DraftTask another_question(const practice::Assignment& assignment, lesson::QuestionKind kind) {
+DraftTask another_question(const Assignment& assignment, lesson::QuestionKind kind) {
     const std::vector<std::string_view> cases = practice::cases_of(kind);
     const auto level_of = [&](std::string_view id) { return std::ranges::find(cases, id) - cases.begin(); };
     const auto count = std::ssize(cases);
@@ -212,7 +212,7 @@ DraftTask another_question(const practice::Assignment& assignment, lesson::Quest
     const auto cost_of = [&](std::string_view candidate) {
         int uses = 0;
         auto distance = count;
-        for (const practice::Exercise& exercise : assignment.exercises) {
+        for (const Exercise& exercise : assignment.exercises) {
             for (const std::string& used : exercise.task.cases) {
                 if (used == candidate) ++uses;
                 const bool is_same_kind = level_of(used) < count;

@@ -37,11 +37,11 @@ struct StoredDraft {
 class AssignmentEditor {
   public:
     // Begins an empty assignment with a new id. `shipped` must outlive the object.
-    explicit AssignmentEditor(const practice::Assignment& shipped);
+    explicit AssignmentEditor(const Assignment& shipped);
 
     const AssignmentDraft& draft() const { return draft_; }
     // It has an exercise for each task of the draft.
-    const practice::Assignment& assignment() const { return assignment_; }
+    const Assignment& assignment() const { return assignment_; }
     bool is_complete() const;
     // The teacher's copy.
     const std::string& text() const { return text_; }
@@ -52,10 +52,10 @@ class AssignmentEditor {
     bool was_ever_saved() const { return !saved_text_.empty(); }
 
     // The assignment keeps its identity, whatever is changed.
-    void open(const practice::Assignment& assignment);
+    void open(const Assignment& assignment);
     void renew_id();
     void edit(AssignmentDraft draft);
-    void add_tasks_of(const practice::Assignment& other);
+    void add_tasks_of(const Assignment& other);
     void note_saved() { saved_text_ = text_; }
     // Returns to the saved text, or to an empty assignment if there is none.
     void discard_changes();
@@ -65,10 +65,10 @@ class AssignmentEditor {
     bool restore(const StoredDraft& stored);
 
   private:
-    const practice::Assignment* shipped_;
+    const Assignment* shipped_;
     std::string base_; // JSON: the keys of the file that the draft does not cover
     AssignmentDraft draft_;
-    practice::Assignment assignment_;
+    Assignment assignment_;
     std::string text_;
     std::string saved_text_;
 };
@@ -76,15 +76,15 @@ class AssignmentEditor {
 std::string random_id();
 
 // Returns the file that students get.
-std::string student_copy(const practice::Assignment& assignment);
+std::string student_copy(const Assignment& assignment);
 
 // Returns the content of the web page that students get. For homework, that is always the students' copy.
-WebPageContent student_page(const practice::Assignment& assignment, std::string_view language);
+WebPageContent student_page(const Assignment& assignment, std::string_view language);
 
 DraftTask shipped_task(const std::string& id);
 // Returns a new question of this kind. Of the kind's cases (practice::cases_of), it takes the one whose difficulty
 // differs most from those in the assignment. The task's id includes the name of that case.
-DraftTask another_question(const practice::Assignment& assignment, lesson::QuestionKind kind);
+DraftTask another_question(const Assignment& assignment, lesson::QuestionKind kind);
 
 // Replaces the text that is shown in this language, also in other languages that have no translation of it.
 lesson::Texts with_text(const lesson::Texts& texts, const std::string& language, const std::string& text);

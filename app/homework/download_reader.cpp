@@ -10,8 +10,6 @@
 namespace app {
 namespace {
 
-using practice::add_rows;
-
 constexpr int kMaxNesting = 16; // docs/homework.md states it
 constexpr std::size_t kFileSignatureBytes = 8;
 
@@ -60,7 +58,7 @@ std::string with_emptied_elements(std::string_view xml, const std::string& name)
 }
 
 ReadingCost cost_of_hand_ins(std::string_view text) {
-    const practice::HandInsSize size = practice::measure_hand_ins(text);
+    const HandInsSize size = measure_hand_ins(text);
     return {.rows = size.count, .hand_in_bytes = size.bytes};
 }
 
@@ -89,12 +87,11 @@ std::string record_text(const Sheet::Record& record) {
 std::ptrdiff_t count_whole_hand_ins(std::string_view text) {
     const ReadingCost cost = cost_of_hand_ins(text);
     if (cost.rows == 0 || !cost.is_within(kFileReadingLimits)) return 0;
-    return std::ranges::count_if(practice::read_hand_ins(text),
-                                 [](const auto& hand_in) { return hand_in.has_value(); });
+    return std::ranges::count_if(read_hand_ins(text), [](const auto& hand_in) { return hand_in.has_value(); });
 }
 
 bool has_hand_in(const Sheet::Record& record) {
-    return practice::contains_hand_in(record_text(record));
+    return contains_hand_in(record_text(record));
 }
 
 // Returns whether splitting the text into this sheet has broken a hand-in that is wrapped over several lines.
@@ -169,7 +166,7 @@ void DownloadReader::read_next() {
 
 // A folder gets a row, because its name may be the only sign that a student has submitted something.
 void DownloadReader::note_folder(const Item& item) {
-    MarkRow row = item.row();
+    HandInRow row = item.row();
     row.is_folder = true;
     download_.rows.push_back(std::move(row));
 }
@@ -196,7 +193,7 @@ void DownloadReader::use_file_budget(Item& item) const {
 // Reports that the item exceeds its budget. One row says that for all files of a student.
 void DownloadReader::refuse(const Item& item) {
     const bool is_reported = item.is_of_one_student && !exceeded_budgets_.insert(item.budget).second;
-    if (!is_reported) report(item, MarkStatus::TooLarge);
+    if (!is_reported) report(item, HandInStatus::TooLarge);
 }
 
 // Takes the cost from the item's budget, or else refuses the item and returns false.
@@ -223,21 +220,21 @@ void DownloadReader::read_from_disk(const Item& item) {
     if (std::ranges::any_of(left_out_, [&](const os::FileStatus& own) { return own.is_same_file(status); })) return;
     if (status.kind == Directory) return read_folder(item);
     // Reading a pipe may never end, so only one that the teacher has named is read.
-    if (status.kind == Other && item.depth > 0) return report(item, MarkStatus::Unreadable);
+    if (status.kind == Other && item.depth > 0) return report(item, HandInStatus::Unreadable);
     if (status.kind == Regular) {
         os::File file = os::File::open_for_reading(item.path);
         std::string signature(4, '\0');
         if (file.read(signature) && has_zip_signature(signature)) return read_archive(item, {.file = std::move(file)});
-        if (status.size > kMaxFileSize) return report(item, MarkStatus::TooLarge);
+        if (status.size > kMaxFileSize) return report(item, HandInStatus::TooLarge);
     }
     auto bytes = read_whole_file(item.path);
-    if (std::holds_alternative<FileProblem>(bytes)) return report(item, MarkStatus::Unreadable);
+    if (std::holds_alternative<FileProblem>(bytes)) return report(item, HandInStatus::Unreadable);
     read_contents(item, std::get<std::string>(std::move(bytes)));
 }
 
 void DownloadReader::read_folder(const Item& item) {
     std::optional<std::vector<std::string>> names = os::list_folder(item.path);
-    if (!names) return report(item, MarkStatus::Unreadable);
+    if (!names) return report(item, HandInStatus::Unreadable);
     if (item.depth >= kMaxNesting) return refuse(item);
     if (!charge(item, {.files = names->size()})) return;
     std::erase_if(*names, is_hidden_path);
@@ -252,11 +249,11 @@ void DownloadReader::read_folder(const Item& item) {
 // If the entry cannot be unpacked, this reports the item and returns nullopt.
 std::optional<std::string> DownloadReader::unpack(const Item& item, ZipReader& archive, const ZipReader::Entry& entry) {
     if (entry.size > kMaxFileSize) {
-        report(item, MarkStatus::TooLarge);
+        report(item, HandInStatus::TooLarge);
         return std::nullopt;
     }
     std::optional<std::string> bytes = archive.read(entry);
-    if (!bytes) report(item, MarkStatus::Unreadable);
+    if (!bytes) report(item, HandInStatus::Unreadable);
     return bytes;
 }
 
@@ -270,7 +267,7 @@ void DownloadReader::read_archive(Item item, ZipStream stream) {
     if (!charge(item, cost_of_archive(*item.archive, item.path))) return;
 
     ZipReader& archive = *item.archive;
-    if (archive.is_damaged()) report(item, MarkStatus::Unreadable);
+    if (archive.is_damaged()) report(item, HandInStatus::Unreadable);
     if (find_entry(archive, "xl/workbook.xml") != nullptr) {
         use_file_budget(item);
         read_workbook(item, archive);
@@ -287,7 +284,7 @@ void DownloadReader::read_document(const Item& item, ZipReader& archive, const Z
     std::optional<std::string> xml = unpack(item, archive, body);
     if (!xml) return;
     // Read as a text, an OpenDocument spreadsheet would lose the responses without a hand-in.
-    if (xml->find("<office:spreadsheet") != std::string::npos) return report(item, MarkStatus::Archive);
+    if (xml->find("<office:spreadsheet") != std::string::npos) return report(item, HandInStatus::Archive);
     // While changes are tracked, a document keeps the text that its author has deleted or moved away.
     for (const char* deleted : {"w:del", "w:moveFrom", "text:deletion"})
         xml = with_emptied_elements(*xml, deleted);
@@ -305,7 +302,7 @@ void DownloadReader::queue_entries(const Item& item, const ZipReader& archive) {
         if (!item.is_of_one_student && is_moodle_upload(entry->name)) child.upload_time = entry->modified;
         pending_.push_back(std::move(child));
     }
-    if (!has_files && !archive.is_damaged()) report(item, MarkStatus::NoAnswers);
+    if (!has_files && !archive.is_damaged()) report(item, HandInStatus::NoAnswers);
 }
 
 void DownloadReader::read_workbook(const Item& item, ZipReader& archive) {
@@ -326,7 +323,7 @@ void DownloadReader::read_workbook(const Item& item, ZipReader& archive) {
     for (const Sheet& sheet : sheets)
         read_sheet(item, sheet);
     const bool is_gradebook = download_.gradebook && download_.gradebook->file() == item.file;
-    if (download_.rows.size() == rows_before && !is_gradebook) report(item, MarkStatus::NoAnswers);
+    if (download_.rows.size() == rows_before && !is_gradebook) report(item, HandInStatus::NoAnswers);
 }
 
 // --- Files ---
@@ -389,11 +386,11 @@ void DownloadReader::read_responses(const Item& item, std::span<Response> respon
     }
     if (!charge(item, total)) return;
     for (const Response& response : responses) {
-        MarkRow origin = item.row();
+        HandInRow origin = item.row();
         origin.line = response.line;
         origin.account = response.account;
         if (response.is_too_large) {
-            origin.status = MarkStatus::TooLarge;
+            origin.status = HandInStatus::TooLarge;
             download_.rows.push_back(std::move(origin));
         } else {
             add_rows(origin, record_text(*response.record), download_.rows);
@@ -446,10 +443,11 @@ Download peek(std::span<const std::string> paths) {
     std::vector<std::string> files;
     std::ranges::copy_if(paths, std::back_inserter(files), can_read_twice);
     DownloadReader reader(files);
-    std::vector<MarkRow>& rows = reader.download().rows;
+    std::vector<HandInRow>& rows = reader.download().rows;
     for (int step = 0; step < kMaxSteps && !reader.is_done() && rows.size() < 2; ++step) {
         reader.read_next();
-        std::erase_if(rows, [](const MarkRow& row) { return !row.has_hand_in() && row.status != MarkStatus::Damaged; });
+        std::erase_if(rows,
+                      [](const HandInRow& row) { return !row.has_hand_in() && row.status != HandInStatus::Damaged; });
     }
     return std::move(reader.download());
 }

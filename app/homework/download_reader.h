@@ -10,7 +10,7 @@
 namespace app {
 
 struct Download {
-    std::vector<MarkRow> rows; // not marked yet, and without the accounts of their paths
+    std::vector<HandInRow> rows; // not marked yet, and without the accounts of their paths
     Submitters submitters;
     std::optional<Gradebook> gradebook; // only a file that the teacher has chosen can be one
 };
@@ -28,17 +28,17 @@ class DownloadReader {
   private:
     // A file or folder that is still to be read.
     struct Item {
-        std::string file; // as in MarkRow
+        std::string file; // as in HandInRow
         std::string path;
         int depth = 0;
         std::shared_ptr<ZipReader> archive = {}; // null for a file on disk
         const ZipReader::Entry* entry = nullptr;
         std::shared_ptr<ReadingBudget> budget = {};
         bool is_of_one_student = false; // its path says so
-        std::uint32_t upload_time = 0;  // as in MarkRow
+        std::uint32_t upload_time = 0;  // as in HandInRow
 
         Item child(const std::string& name) const;
-        MarkRow row(MarkStatus status = MarkStatus::NoAnswers) const {
+        HandInRow row(HandInStatus status = HandInStatus::NoAnswers) const {
             return {.file = file, .path = path, .status = status, .upload_time = upload_time};
         }
     };
@@ -47,11 +47,11 @@ class DownloadReader {
     struct Response {
         const Sheet::Record* record = nullptr;
         Account account;
-        std::size_t line = 0; // as in MarkRow
+        std::size_t line = 0; // as in HandInRow
         bool is_too_large = false;
     };
 
-    void report(const Item& item, MarkStatus status) { download_.rows.push_back(item.row(status)); }
+    void report(const Item& item, HandInStatus status) { download_.rows.push_back(item.row(status)); }
     void use_student_budget(Item& item);
     void use_file_budget(Item& item) const;
     void refuse(const Item& item);

@@ -7,6 +7,7 @@
 #include "app/homework/review.h"
 #include "app/practice/quiz_text.h"
 #include "app/system/file_system.h"
+#include "app/system/text_hash.h"
 #include "render/scene/svg.h"
 
 namespace app {
@@ -30,7 +31,7 @@ ol { columns: 18em; font-size: .9em; }
 )";
 
 std::string css_class_of(TaskOutcome outcome) {
-    return std::string(practice::kTaskOutcomeNames[static_cast<std::size_t>(outcome)]);
+    return std::string(kTaskOutcomeNames[static_cast<std::size_t>(outcome)]);
 }
 
 std::string reviewed_question_html(const TaskReview::Question& question, const render::Catalog& catalog) {
@@ -61,9 +62,9 @@ std::string reviewed_moves_html(const TaskReview& review) {
     return html + "</ol>\n";
 }
 
-std::string reviewed_task_html(const practice::Assignment& assignment, const MarkRow& row, std::size_t task,
+std::string reviewed_task_html(const Assignment& assignment, const HandInRow& row, std::size_t task,
                                const Language& language) {
-    const practice::Exercise& exercise = assignment.exercises[task];
+    const Exercise& exercise = assignment.exercises[task];
     const TaskOutcome outcome = row.tasks[task].outcome;
     std::string html = fmt::format("<section>\n<h2>{} <small class=\"{}\">{}</small></h2>\n",
                                    escape_xml(numbered_title(assignment, task, language)), css_class_of(outcome),
@@ -79,14 +80,14 @@ std::string reviewed_task_html(const practice::Assignment& assignment, const Mar
 }
 
 // Says what is wrong with a hand-in, after the name of its file.
-std::string hand_in_status_html(const MarkRow& row, const render::Catalog& catalog) {
+std::string hand_in_status_html(const HandInRow& row, const render::Catalog& catalog) {
     std::string text = file::printable(row.file.substr(row.file.rfind('/') + 1));
     if (!text.empty()) text += ": ";
     text += status_text(row, catalog);
     return "<p class=\"wrong\">" + escape_xml(text) + "</p>\n";
 }
 
-std::string feedback_file_name(const MarkRow& row) {
+std::string feedback_file_name(const HandInRow& row) {
     const Account& account = row.account;
     if (account.platform == "moodle")
         return fmt::format("{}_{}_assignsubmission_file_feedback.html", file_stem(account.name), account.id);
@@ -100,17 +101,17 @@ std::string feedback_file_name(const MarkRow& row) {
         name += ' ' + account.id;
     }
     // The hash tells apart students whose file names would be equal.
-    const auto hash = static_cast<std::uint32_t>(practice::hash_of_text(0, recipient_key(row)));
+    const auto hash = static_cast<std::uint32_t>(hash_of_text(0, recipient_key(row)));
     return fmt::format("{}-{:08x}.html", file_stem(name), hash);
 }
 
-std::string hand_in_html(const practice::Assignment& assignment, const MarkRow& row, const std::string& title,
+std::string hand_in_html(const Assignment& assignment, const HandInRow& row, const std::string& title,
                          const Language& language) {
     std::string html = "<h1>" + escape_xml(title) + "</h1>\n";
-    if (row.status != MarkStatus::Marked) html += hand_in_status_html(row, language.catalog);
+    if (row.status != HandInStatus::Marked) html += hand_in_status_html(row, language.catalog);
     if (const std::optional<int> total = total_points(assignment, row))
-        html += paragraph_html("**" + score_text(*total, practice::max_points(assignment), language.catalog) + "**");
-    if (row.flags.contains(MarkFlag::GradeKept))
+        html += paragraph_html("**" + score_text(*total, max_points(assignment), language.catalog) + "**");
+    if (row.flags.contains(HandInFlag::GradeKept))
         html += paragraph_html(std::string(language.catalog.get("review.other_grade")));
     for (std::size_t task = 0; task < row.tasks.size(); ++task)
         html += reviewed_task_html(assignment, row, task, language);
@@ -120,17 +121,17 @@ std::string hand_in_html(const practice::Assignment& assignment, const MarkRow& 
 } // namespace
 
 ExportedText feedback_page(const Marking& marking, std::size_t student, const Language& language) {
-    const practice::Assignment& assignment = *marking.assignment();
-    const std::vector<const MarkRow*> rows = marking.rows_of(student);
+    const Assignment& assignment = *marking.assignment();
+    const std::vector<const HandInRow*> rows = marking.rows_of(student);
     const std::string title =
         lesson::strip_markup(localized_text(assignment.title, language.code)) + " · " + row_title(*rows.front());
     std::string body;
-    for (const MarkRow* row : rows) {
-        if (row->status != MarkStatus::Duplicate) body += hand_in_html(assignment, *row, title, language);
+    for (const HandInRow* row : rows) {
+        if (row->status != HandInStatus::Duplicate) body += hand_in_html(assignment, *row, title, language);
     }
     // A duplicate has no marks of its own, but may come from a namesake who has given the same answers.
     if (body.empty()) {
-        MarkRow marked = *rows.front();
+        HandInRow marked = *rows.front();
         mark_row(assignment, marked);
         body = hand_in_html(assignment, marked, title, language);
     }

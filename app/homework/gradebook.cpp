@@ -3,16 +3,14 @@
 #include <fmt/format.h>
 #include <algorithm>
 
+#include "app/homework/assignment/student_names.h"
 #include "app/homework/moodle_worksheet.h"
 #include "app/homework/reading_budget.h"
 #include "raft/core/join.h"
 #include "raft/file/text/typed_text.h"
-#include "raft/practice/student_names.h"
 
 namespace app {
 namespace {
-
-using practice::folded_name;
 
 std::optional<std::size_t> column_named(const Sheet& sheet, std::initializer_list<std::string_view> names) {
     const std::vector<std::string>& header = sheet.records.front().cells;
@@ -45,7 +43,7 @@ std::string search_key(std::string_view text) {
     std::ranges::replace(plain, ',', ' ');
     std::multiset<std::string> words;
     for (const std::string_view word : file::split_at(plain, ' '))
-        words.insert(practice::name_key(word));
+        words.insert(name_key(word));
     return raft::join(words, "");
 }
 
@@ -61,7 +59,7 @@ const ListedStudent* only_match(const AccountIndex& index, const std::string& te
 
 // Returns the gradebook's student for the row, or nullptr. The name that the student has typed counts only if nothing
 // else identifies them, because it may come from a copied file.
-const ListedStudent* listed_student(const AccountIndex& index, const MarkRow& row) {
+const ListedStudent* listed_student(const AccountIndex& index, const HandInRow& row) {
     if (row.account.id.empty() && row.account.name.empty()) return only_match(index, row.hand_in.student);
     for (const std::string& text : {row.account.email, row.account.number, row.account.name}) {
         if (const ListedStudent* student = only_match(index, text)) return student;
@@ -149,19 +147,19 @@ bool Gradebook::has_column(std::string_view header) const {
     return column_named(sheet_, {header}).has_value();
 }
 
-bool Gradebook::is_from_group(const MarkRow& row) const {
+bool Gradebook::is_from_group(const HandInRow& row) const {
     return row.account.platform == "moodle" && possible_groups_.contains(moodle_name_key(row.account.name));
 }
 
-void Gradebook::check_for_groups(std::span<const MarkRow> rows) {
+void Gradebook::check_for_groups(std::span<const HandInRow> rows) {
     const auto from_moodle =
-        std::ranges::count_if(rows, [](const MarkRow& row) { return row.account.platform == "moodle"; });
-    const auto from_groups = std::ranges::count_if(rows, [&](const MarkRow& row) { return is_from_group(row); });
+        std::ranges::count_if(rows, [](const HandInRow& row) { return row.account.platform == "moodle"; });
+    const auto from_groups = std::ranges::count_if(rows, [&](const HandInRow& row) { return is_from_group(row); });
     // A few such rows prove nothing, because a marker may have made a submission to try the assignment.
     problem_with_rows_ = 2 * from_groups > from_moodle ? std::optional(problem_of_groups()) : std::nullopt;
 }
 
-void Gradebook::match(std::vector<MarkRow>& rows) const {
+void Gradebook::match(std::vector<HandInRow>& rows) const {
     AccountIndex by_id;
     AccountIndex by_text;
     for (const ListedStudent& student : students_) {
@@ -169,12 +167,12 @@ void Gradebook::match(std::vector<MarkRow>& rows) const {
         for (const std::string& text : {student.account.email, student.account.number, student.account.name})
             by_text[search_key(text)].insert(&student);
     }
-    const auto student_of = [&](const MarkRow& row) -> const ListedStudent* {
+    const auto student_of = [&](const HandInRow& row) -> const ListedStudent* {
         if (row.account.platform != students_.front().account.platform) return listed_student(by_text, row);
         return is_from_group(row) ? nullptr : only_match(by_id, row.account.id);
     };
     std::set<std::string> present;
-    for (MarkRow& row : rows) {
+    for (HandInRow& row : rows) {
         if (const ListedStudent* listed = student_of(row)) {
             const std::string own_name = row.account.name;
             row.account = listed->account;
@@ -183,12 +181,12 @@ void Gradebook::match(std::vector<MarkRow>& rows) const {
             if (!listed->status.empty()) row.platform_status = listed->status;
             present.insert(row.account.id);
         } else if (!row.tasks.empty()) {
-            row.flags.insert(MarkFlag::NotListed);
+            row.flags.insert(HandInFlag::NotListed);
         }
     }
     for (const ListedStudent& student : students_) {
         const bool has_no_row = present.insert(student.account.id).second;
-        if (has_no_row) rows.push_back({.account = student.account, .status = MarkStatus::Missing});
+        if (has_no_row) rows.push_back({.account = student.account, .status = HandInStatus::Missing});
     }
 }
 

@@ -15,7 +15,7 @@ class Gradebook {
     // Returns why the grades cannot be filled in, or nullopt if they can.
     const std::optional<file::Problem>& problem() const { return problem_ ? problem_ : problem_with_rows_; }
     // Finds out whether the rows are the work of groups, which is a problem() until the next call.
-    void check_for_groups(std::span<const MarkRow> rows);
+    void check_for_groups(std::span<const HandInRow> rows);
 
     const std::vector<ListedStudent>& students() const { return students_; }
 
@@ -28,7 +28,7 @@ class Gradebook {
     // Gives each row the account and status of its student in the gradebook, or the flag NotListed. Adds a row for each
     // student who has handed in nothing. A row from another platform is matched by its email, number or name, if that
     // is unique.
-    void match(std::vector<MarkRow>& rows) const;
+    void match(std::vector<HandInRow>& rows) const;
 
     // Returns the CSV with these grades, each from 0 to 1 and keyed by the account's id, scaled to the platform's
     // maximum. All other cells stay, and so does that of an excused student. For Canvas, `header` names the column; if
@@ -57,7 +57,7 @@ class Gradebook {
     bool read_moodle();
     bool read_canvas();
 
-    bool is_from_group(const MarkRow& row) const;
+    bool is_from_group(const HandInRow& row) const;
     std::map<std::string, std::size_t> records_by_id() const;
     std::size_t column_for(const std::string& header) const;
     Sheet sheet_with_column(const std::string& header, int max_points) const;

@@ -3,6 +3,7 @@
 #include "app/framework/file_types.h"
 #include "app/practice/practice_state.h"
 #include "app/system/os/atomic_file.h"
+#include "app/system/text_hash.h"
 #include "raft/lesson/lesson_json.h"
 
 namespace app {
@@ -26,7 +27,7 @@ bool is_page_with_lesson(const std::string& path) {
 
 std::vector<std::string> fingerprints_in(const Download& found) {
     std::vector<std::string> fingerprints;
-    for (const MarkRow& row : found.rows) {
+    for (const HandInRow& row : found.rows) {
         if (row.has_hand_in() && !row.hand_in.fingerprint.empty()) fingerprints.push_back(row.hand_in.fingerprint);
     }
     return fingerprints;
@@ -41,18 +42,18 @@ std::optional<Action> hand_ins_in_files(std::span<const std::string> paths) {
 }
 
 std::optional<Action> hand_ins_in_text(std::string_view text) {
-    if (!practice::contains_hand_in(text)) return std::nullopt;
+    if (!contains_hand_in(text)) return std::nullopt;
     const Download found = read_pasted_hand_ins(text, "");
     return OpenHandIns{{}, {}, std::string(text), fingerprints_in(found), lone_hand_in(found)};
 }
 
 std::optional<Action> assignment_in_lesson(const Workspace& workspace, const lesson::Lesson& lesson,
                                            const std::string& path) {
-    if (!practice::has_tasks(lesson)) return std::nullopt;
-    auto assignment = practice::assignment_of(lesson, shipped_challenges(workspace).exercises);
+    if (!has_tasks(lesson)) return std::nullopt;
+    auto assignment = assignment_of(lesson, shipped_challenges(workspace).exercises);
     if (const auto* problem = std::get_if<file::Problem>(&assignment))
         return ShowNotice{error_notice("error.open", problem_line(path, *problem))};
-    return OpenAssignment{{}, std::get<practice::Assignment>(std::move(assignment)), path};
+    return OpenAssignment{{}, std::get<Assignment>(std::move(assignment)), path};
 }
 
 SortedPaths find_assignment_among(std::span<const std::string> paths) {
@@ -71,16 +72,16 @@ SortedPaths find_assignment_among(std::span<const std::string> paths) {
 
 Download read_pasted_hand_ins(std::string_view text, const std::string& file_name) {
     // The hash stands for a path, so that pasting the same text twice adds no rows.
-    const std::string path = std::to_string(practice::hash_of_text(0, text));
+    const std::string path = std::to_string(hash_of_text(0, text));
     Download pasted;
-    practice::add_rows({.file = file_name, .path = path}, text, pasted.rows);
+    add_rows({.file = file_name, .path = path}, text, pasted.rows);
     return pasted;
 }
 
 // Only a teacher has a gradebook, a form, or hand-ins in a folder.
-std::optional<practice::HandIn> lone_hand_in(const Download& found) {
+std::optional<HandIn> lone_hand_in(const Download& found) {
     if (found.gradebook || found.rows.size() != 1) return std::nullopt;
-    const MarkRow& row = found.rows.front();
+    const HandInRow& row = found.rows.front();
     const bool is_in_form = row.line != 0;
     const bool is_in_folder = row.file.find('/') != std::string::npos;
     if (!row.has_hand_in() || is_in_form || is_in_folder) return std::nullopt;

@@ -7,7 +7,7 @@
 namespace app {
 
 struct OpenAssignment : ScreenAction {
-    practice::Assignment assignment;
+    Assignment assignment;
     std::string path = {}; // of its file, if it has one
 };
 
@@ -16,7 +16,7 @@ struct OpenHandIns : ScreenAction {
     std::string pasted_text;               // takes the place of the paths
     std::vector<std::string> fingerprints; // of the first hand-ins
     // Is set if there is only one hand-in. It may be that of a student who wants to continue.
-    std::optional<practice::HandIn> lone_hand_in;
+    std::optional<HandIn> lone_hand_in;
 };
 
 // These three are the FileTypes of homework.
@@ -35,6 +35,6 @@ SortedPaths find_assignment_among(std::span<const std::string> paths);
 Download read_pasted_hand_ins(std::string_view text, const std::string& file_name);
 
 // Returns the hand-in if it is the only thing that was found, and may be the user's own.
-std::optional<practice::HandIn> lone_hand_in(const Download& found);
+std::optional<HandIn> lone_hand_in(const Download& found);
 
 } // namespace app

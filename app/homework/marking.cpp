@@ -1,4 +1,5 @@
 #include "app/homework/marking.h"
+#include "app/system/text_hash.h"
 
 #include <algorithm>
 #include <iterator>
@@ -7,20 +8,20 @@
 namespace app {
 namespace {
 
-std::string hand_in_hash(const MarkRow& row) {
-    return std::to_string(practice::hash_of_text(0, practice::write_hand_in(row.hand_in)));
+std::string hand_in_hash(const HandInRow& row) {
+    return std::to_string(hash_of_text(0, write_hand_in(row.hand_in)));
 }
 
 // Two rows have the same key if they hold the same hand-in and come from the same line of the same file.
-std::string origin_key(const MarkRow& row) {
-    return row.path + ':' + std::to_string(row.line) + ':' + row.identity() + practice::write_hand_in(row.hand_in);
+std::string origin_key(const HandInRow& row) {
+    return row.path + ':' + std::to_string(row.line) + ':' + row.identity() + write_hand_in(row.hand_in);
 }
 
 // Returns the indexes of the rows: first those that need attention, then the missing students, then the rest.
-std::vector<std::size_t> by_urgency(std::span<const MarkRow> rows) {
+std::vector<std::size_t> by_urgency(std::span<const HandInRow> rows) {
     enum class Urgency { NeedsAttention, Missing, None };
-    const auto urgency_of = [](const MarkRow& row) {
-        if (row.status == MarkStatus::Missing) return Urgency::Missing;
+    const auto urgency_of = [](const HandInRow& row) {
+        if (row.status == HandInStatus::Missing) return Urgency::Missing;
         return row.needs_attention() ? Urgency::NeedsAttention : Urgency::None;
     };
     std::vector<std::size_t> order;
@@ -32,12 +33,13 @@ std::vector<std::size_t> by_urgency(std::span<const MarkRow> rows) {
     return order;
 }
 
-std::string identity_of(const MarkRow& row) {
+std::string identity_of(const HandInRow& row) {
     return row.identity();
 }
 
 // Returns the indexes of the rows, grouped by their keys. Rows without a known student are left out.
-std::vector<std::vector<std::size_t>> rows_by(std::string (*key_of)(const MarkRow&), std::span<const MarkRow> rows) {
+std::vector<std::vector<std::size_t>> rows_by(std::string (*key_of)(const HandInRow&),
+                                              std::span<const HandInRow> rows) {
     std::vector<std::vector<std::size_t>> groups;
     std::map<std::string, std::size_t> index_by_key;
     for (std::size_t row = 0; row < rows.size(); ++row) {
@@ -50,39 +52,39 @@ std::vector<std::vector<std::size_t>> rows_by(std::string (*key_of)(const MarkRo
 }
 
 // The program names a hand-in's file after its student, so anonymous files are numbered instead.
-void number_anonymous_files(std::vector<MarkRow>& rows) {
+void number_anonymous_files(std::vector<HandInRow>& rows) {
     std::map<std::string, int> counts; // by account
-    for (MarkRow& row : rows) {
+    for (HandInRow& row : rows) {
         if (row.is_anonymous && !row.file.empty())
             row.file = row.account.id + '-' + std::to_string(++counts[row.account.id]);
     }
 }
 
-void supersede_row(MarkRow& row) {
-    row.status = MarkStatus::Superseded;
+void supersede_row(HandInRow& row) {
+    row.status = HandInStatus::Superseded;
     row.tasks.clear();
 }
 
 // Lets the last upload count among the different hand-ins of one student. If it is not known which that is, the choice
 // is left to the teacher.
-void prefer_last_upload(std::span<MarkRow* const> rows) {
-    if (rows.size() < 2 || std::ranges::count(rows, 0U, &MarkRow::upload_time) > 0) return;
-    const MarkRow& last = **std::ranges::max_element(rows, {}, &MarkRow::upload_time);
-    const auto differs = [&](const MarkRow* row) { return row->hand_in != last.hand_in; };
-    const auto is_tied = [&](const MarkRow* row) { return differs(row) && row->upload_time == last.upload_time; };
+void prefer_last_upload(std::span<HandInRow* const> rows) {
+    if (rows.size() < 2 || std::ranges::count(rows, 0U, &HandInRow::upload_time) > 0) return;
+    const HandInRow& last = **std::ranges::max_element(rows, {}, &HandInRow::upload_time);
+    const auto differs = [&](const HandInRow* row) { return row->hand_in != last.hand_in; };
+    const auto is_tied = [&](const HandInRow* row) { return differs(row) && row->upload_time == last.upload_time; };
     if (std::ranges::none_of(rows, differs) || std::ranges::any_of(rows, is_tied)) return;
-    for (MarkRow* row : rows) {
+    for (HandInRow* row : rows) {
         if (differs(row)) {
             supersede_row(*row);
         } else {
-            row->flags.insert(MarkFlag::LaterFile);
+            row->flags.insert(HandInFlag::LaterFile);
         }
     }
 }
 
 // `student` has the indexes of one student's rows.
 void apply_teacher_choices(const HandInChoices& choices, std::span<const std::size_t> student,
-                           std::vector<MarkRow>& rows) {
+                           std::vector<HandInRow>& rows) {
     std::set<std::string> present;
     for (const std::size_t row : student)
         present.insert(hand_in_hash(rows[row]));
@@ -94,12 +96,12 @@ void apply_teacher_choices(const HandInChoices& choices, std::span<const std::si
     }
 }
 
-void choose_among_resubmissions(const practice::Assignment& assignment, const HandInChoices& choices,
-                                std::vector<MarkRow>& rows) {
+void choose_among_resubmissions(const Assignment& assignment, const HandInChoices& choices,
+                                std::vector<HandInRow>& rows) {
     for (const std::vector<std::size_t>& student : rows_by(identity_of, rows)) {
         if (student.size() == 1) continue;
         apply_teacher_choices(choices, student, rows);
-        std::vector<MarkRow*> with_total;
+        std::vector<HandInRow*> with_total;
         for (const std::size_t row : student) {
             if (total_points(assignment, rows[row])) with_total.push_back(&rows[row]);
         }
@@ -109,7 +111,7 @@ void choose_among_resubmissions(const practice::Assignment& assignment, const Ha
 
 } // namespace
 
-std::string recipient_key(const MarkRow& row) {
+std::string recipient_key(const HandInRow& row) {
     if (!row.account.id.empty()) return row.identity();
     return row.identity() + ' ' + row.place() + ' ' + hand_in_hash(row);
 }
@@ -119,7 +121,7 @@ void Marking::invalidate() {
     results_ = {};
 }
 
-void Marking::set_assignment(practice::Assignment assignment) {
+void Marking::set_assignment(Assignment assignment) {
     if (assignment_ && assignment_->fingerprint != assignment.fingerprint) {
         column_.reset();
         replaces_grades_ = false;
@@ -136,9 +138,9 @@ void Marking::add(DownloadReader reader) {
 
 void Marking::add(Download download) {
     std::set<std::string> known;
-    for (const MarkRow& row : received_.rows)
+    for (const HandInRow& row : received_.rows)
         known.insert(origin_key(row));
-    for (MarkRow& row : download.rows) {
+    for (HandInRow& row : download.rows) {
         if (known.empty() || !known.contains(origin_key(row))) received_.rows.push_back(std::move(row));
     }
     received_.submitters.merge(download.submitters);
@@ -194,7 +196,7 @@ void Marking::set_replaces_grades(bool replaces) {
 
 HandInChoices Marking::choices_for(std::size_t row) const {
     HandInChoices choices;
-    for (const MarkRow& other : rows()) {
+    for (const HandInRow& other : rows()) {
         if (other.identity() == rows()[row].identity()) choices[hand_in_hash(other)] = hand_in_hash(rows()[row]);
     }
     return choices;
@@ -213,7 +215,7 @@ void Marking::set_choices(HandInChoices choices) {
 }
 
 // Gives each row its student's account.
-void Marking::identify_students(std::vector<MarkRow>& rows) {
+void Marking::identify_students(std::vector<HandInRow>& rows) {
     std::set<std::string> listed;
     if (can_fill_gradebook()) {
         for (const ListedStudent& student : gradebook()->students())
@@ -223,9 +225,9 @@ void Marking::identify_students(std::vector<MarkRow>& rows) {
     if (received_.gradebook) received_.gradebook->check_for_groups(rows);
     if (can_fill_gradebook()) gradebook()->match(rows);
     number_anonymous_files(rows);
-    for (MarkRow& row : rows) {
-        if (has_other_name(row)) row.flags.insert(MarkFlag::OtherName);
-        if (!row.platform_status.empty()) row.flags.insert(MarkFlag::PlatformStatus);
+    for (HandInRow& row : rows) {
+        if (has_other_name(row)) row.flags.insert(HandInFlag::OtherName);
+        if (!row.platform_status.empty()) row.flags.insert(HandInFlag::PlatformStatus);
     }
 }
 
@@ -233,7 +235,7 @@ void Marking::identify_students(std::vector<MarkRow>& rows) {
 void Marking::compare() {
     is_compared_ = true;
     results_.rows = received_.rows;
-    std::vector<MarkRow>& rows = results_.rows;
+    std::vector<HandInRow>& rows = results_.rows;
     identify_students(rows);
     choose_among_resubmissions(*assignment_, choices_, rows);
     compare_rows(rows);
@@ -243,22 +245,22 @@ void Marking::compare() {
         compute_grades();
         flag_differing_grades();
     }
-    results_.is_anonymous = std::ranges::any_of(rows, &MarkRow::is_anonymous);
-    results_.attention_count = static_cast<std::size_t>(std::ranges::count_if(rows, &MarkRow::needs_attention));
+    results_.is_anonymous = std::ranges::any_of(rows, &HandInRow::is_anonymous);
+    results_.attention_count = static_cast<std::size_t>(std::ranges::count_if(rows, &HandInRow::needs_attention));
     results_.attention_first = by_urgency(rows);
     for (std::size_t task = 0; task < assignment_->exercises.size(); ++task)
-        results_.tasks.push_back(practice::summarize_task(rows, task));
+        results_.tasks.push_back(summarize_task(rows, task));
 }
 
 void Marking::compute_grades() {
-    const double maximum = practice::max_points(*assignment_);
+    const double maximum = max_points(*assignment_);
     if (maximum <= 0) return;
     for (std::size_t student = 0; student < results_.students.size(); ++student) {
-        const std::vector<const MarkRow*> rows = rows_of(student);
-        const MarkRow* row = practice::deciding_row(*assignment_, rows);
-        if (row == nullptr && std::ranges::count(rows, MarkStatus::Resubmitted, &MarkRow::status) > 0)
+        const std::vector<const HandInRow*> rows = rows_of(student);
+        const HandInRow* row = deciding_row(*assignment_, rows);
+        if (row == nullptr && std::ranges::count(rows, HandInStatus::Resubmitted, &HandInRow::status) > 0)
             ++results_.undecided_count;
-        if (row != nullptr && !row->flags.contains(MarkFlag::NotListed))
+        if (row != nullptr && !row->flags.contains(HandInFlag::NotListed))
             results_.grades[row->account.id] = *total_points(*assignment_, *row) / maximum;
     }
 }
@@ -266,19 +268,19 @@ void Marking::compute_grades() {
 void Marking::flag_differing_grades() {
     const std::string header = existing_column();
     if (header.empty() && !gradebook()->is_moodle()) return;
-    results_.differing_grades =
-        gradebook()->differing_grades(results_.grades, header, practice::max_points(*assignment_));
-    for (MarkRow& row : results_.rows) {
+    results_.differing_grades = gradebook()->differing_grades(results_.grades, header, max_points(*assignment_));
+    for (HandInRow& row : results_.rows) {
         const auto earlier = results_.differing_grades.find(row.account.id);
-        if (earlier == results_.differing_grades.end() || row.tasks.empty() || row.flags.contains(MarkFlag::NotListed))
+        if (earlier == results_.differing_grades.end() || row.tasks.empty() ||
+            row.flags.contains(HandInFlag::NotListed))
             continue;
         row.earlier_grade = earlier->second;
-        row.flags.insert(replaces_grades_ ? MarkFlag::GradeReplaced : MarkFlag::GradeKept);
+        row.flags.insert(replaces_grades_ ? HandInFlag::GradeReplaced : HandInFlag::GradeKept);
     }
 }
 
-std::vector<const MarkRow*> Marking::rows_of(std::size_t student) const {
-    std::vector<const MarkRow*> rows;
+std::vector<const HandInRow*> Marking::rows_of(std::size_t student) const {
+    std::vector<const HandInRow*> rows;
     for (const std::size_t row : results_.students[student])
         rows.push_back(&results_.rows[row]);
     return rows;
@@ -308,7 +310,7 @@ std::string Marking::filled_gradebook(std::string_view language) const {
     std::map<std::string, double> grades = results_.grades;
     if (!replaces_grades_)
         std::erase_if(grades, [&](const auto& grade) { return results_.differing_grades.contains(grade.first); });
-    return gradebook()->filled(grades, header, practice::max_points(*assignment_));
+    return gradebook()->filled(grades, header, max_points(*assignment_));
 }
 
 } // namespace app

@@ -13,12 +13,12 @@ using HandInChoices = std::map<std::string, std::string>;
 
 // Returns a key that is equal for the rows that one student may be shown together. Only an account links hand-ins,
 // because two students can have the same name. The key does not change when more hand-ins arrive.
-std::string recipient_key(const MarkRow& row);
+std::string recipient_key(const HandInRow& row);
 
 class Marking {
   public:
     // Marks all hand-ins again.
-    void set_assignment(practice::Assignment assignment);
+    void set_assignment(Assignment assignment);
     // Adds hand-ins. Those that an earlier call has added do not get a second row.
     void add(DownloadReader reader);
     void add(Download download);
@@ -44,17 +44,17 @@ class Marking {
     // Reads one file, marks one hand-in, or finally compares all.
     void step();
     std::size_t marked_count() const { return marked_count_; }
-    const std::vector<MarkRow>& received() const { return received_.rows; }
+    const std::vector<HandInRow>& received() const { return received_.rows; }
 
-    const practice::Assignment* assignment() const { return assignment_ ? &*assignment_ : nullptr; }
+    const Assignment* assignment() const { return assignment_ ? &*assignment_ : nullptr; }
     const Gradebook* gradebook() const { return received_.gradebook ? &*received_.gradebook : nullptr; }
     bool can_fill_gradebook() const { return gradebook() != nullptr && !gradebook()->problem(); }
 
     // The results are empty while is_busy() is true, and if there is no assignment.
     struct Results {
-        std::vector<MarkRow> rows;                           // sorted by student
+        std::vector<HandInRow> rows;                         // sorted by student
         std::vector<std::vector<std::size_t>> students;      // the rows with each recipient_key()
-        std::vector<practice::TaskSummary> tasks;            // by exercise
+        std::vector<TaskSummary> tasks;                      // by exercise
         std::map<std::string, double> grades;                // for Gradebook::filled
         std::vector<std::size_t> attention_first;            // all rows: problems, then missing students, then the rest
         std::size_t attention_count = 0;                     // the number of rows that need attention
@@ -63,8 +63,8 @@ class Marking {
         bool is_anonymous = false;       // some rows show a participant's id instead of a name
     };
     const Results& results() const { return results_; }
-    const std::vector<MarkRow>& rows() const { return results_.rows; }
-    std::vector<const MarkRow*> rows_of(std::size_t student) const;
+    const std::vector<HandInRow>& rows() const { return results_.rows; }
+    std::vector<const HandInRow*> rows_of(std::size_t student) const;
 
     // The following functions require an assignment and a gradebook.
 
@@ -81,13 +81,13 @@ class Marking {
     };
 
     void invalidate();
-    void identify_students(std::vector<MarkRow>& rows);
+    void identify_students(std::vector<HandInRow>& rows);
     void compare();
     void compute_grades();
     void flag_differing_grades();
     std::string existing_column() const;
 
-    std::optional<practice::Assignment> assignment_;
+    std::optional<Assignment> assignment_;
     std::deque<DownloadReader> readers_;
     Download received_;
     std::optional<Cleared> cleared_;

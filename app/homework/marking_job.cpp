@@ -18,7 +18,7 @@ bool MarkingJob::is_for(const std::string& fingerprint) const {
 
 bool MarkingJob::has_hand_ins_for(const std::string& fingerprint) const {
     return std::ranges::any_of(marking_.received(),
-                               [&](const MarkRow& row) { return row.hand_in.fingerprint == fingerprint; });
+                               [&](const HandInRow& row) { return row.hand_in.fingerprint == fingerprint; });
 }
 
 bool MarkingJob::belongs_to(const std::string& fingerprint) const {
@@ -28,7 +28,7 @@ bool MarkingJob::belongs_to(const std::string& fingerprint) const {
 }
 
 bool MarkingJob::is_unused() const {
-    return marking_.assignment() == nullptr && std::ranges::none_of(marking_.received(), &MarkRow::has_hand_in);
+    return marking_.assignment() == nullptr && std::ranges::none_of(marking_.received(), &HandInRow::has_hand_in);
 }
 
 void MarkingJob::write_next_feedback() {

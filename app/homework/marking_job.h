@@ -32,7 +32,7 @@ class MarkingJob {
 
     // If a student opens their own hand-in before its assignment, the program takes it for one to be marked. It is kept
     // here, so that the student can resume from it after opening the students' copy of the assignment.
-    std::optional<practice::HandIn> lone_hand_in;
+    std::optional<HandIn> lone_hand_in;
 
   private:
     struct FeedbackJob {

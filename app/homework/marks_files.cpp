@@ -13,7 +13,7 @@ namespace {
 
 using file::Json;
 
-std::optional<int> task_points(const practice::Assignment& assignment, const MarkRow& row, std::size_t task) {
+std::optional<int> task_points(const Assignment& assignment, const HandInRow& row, std::size_t task) {
     if (row.tasks.empty() || row.tasks[task].outcome == TaskOutcome::Changed) return std::nullopt;
     return points_of(assignment.exercises[task], row.tasks[task]);
 }
@@ -22,10 +22,10 @@ Json points_json(std::optional<int> hundredths) {
     return hundredths ? Json(*hundredths / 100.0) : Json();
 }
 
-Json row_json(const practice::Assignment& assignment, const MarkRow& row) {
+Json row_json(const Assignment& assignment, const HandInRow& row) {
     Json object{{"student", row.student().empty() ? Json() : Json(row.student())},
                 {"file", row.file},
-                {"status", practice::kHandInStatusNames[static_cast<std::size_t>(row.status)]},
+                {"status", kHandInStatusNames[static_cast<std::size_t>(row.status)]},
                 {"tasks", nullptr},
                 {"total", points_json(total_points(assignment, row))}};
     for (std::size_t i = 0; i < row.tasks.size(); ++i) {
@@ -38,17 +38,16 @@ Json row_json(const practice::Assignment& assignment, const MarkRow& row) {
     if (row.has_hand_in() && !row.is_anonymous && row.hand_in.student != row.student())
         object["typed"] = row.hand_in.student;
     if (row.line > 0) object["line"] = row.line;
-    for (const MarkFlag flag : row.flags)
-        object["flags"].push_back(practice::kHandInFlagNames[static_cast<std::size_t>(flag)]);
+    for (const HandInFlag flag : row.flags)
+        object["flags"].push_back(kHandInFlagNames[static_cast<std::size_t>(flag)]);
     if (!row.earlier_grade.empty()) object["earlier_grade"] = row.earlier_grade;
     if (!row.platform_status.empty()) object["platform_status"] = row.platform_status;
     return object;
 }
 
 // Gradescope calls the result of a task a test.
-Json gradescope_test(const practice::Assignment& assignment, const MarkRow& row, std::size_t task,
-                     const Language& language) {
-    const practice::Exercise& exercise = assignment.exercises[task];
+Json gradescope_test(const Assignment& assignment, const HandInRow& row, std::size_t task, const Language& language) {
+    const Exercise& exercise = assignment.exercises[task];
     return {{"name", numbered_title(assignment, task, language)},
             {"score", points_json(points_of(exercise, row.tasks[task]))},
             {"max_score", exercise.points},
@@ -59,9 +58,9 @@ Json gradescope_test(const practice::Assignment& assignment, const MarkRow& row,
 } // namespace
 
 std::string marks_csv(const Marking& marking, const render::Catalog& catalog, bool has_decimal_comma) {
-    const practice::Assignment& assignment = *marking.assignment();
+    const Assignment& assignment = *marking.assignment();
     const bool has_accounts =
-        std::ranges::any_of(marking.rows(), [](const MarkRow& row) { return !row.account.platform.empty(); });
+        std::ranges::any_of(marking.rows(), [](const HandInRow& row) { return !row.account.platform.empty(); });
     const char separator = has_decimal_comma ? ';' : ',';
     std::string csv = std::string(kByteOrderMark) + csv_text(catalog.get("marks.student"));
     const auto add_texts = [&](std::initializer_list<std::string_view> texts) {
@@ -73,11 +72,11 @@ std::string marks_csv(const Marking& marking, const render::Catalog& catalog, bo
         if (has_decimal_comma) std::ranges::replace(number, '.', ',');
         csv += separator + number;
     };
-    for (const practice::Exercise& exercise : assignment.exercises)
+    for (const Exercise& exercise : assignment.exercises)
         add_texts({exercise.id});
     add_texts({catalog.get("marks.total"), catalog.get("marks.note"), catalog.get("marks.file")});
     if (has_accounts) add_texts({catalog.get("marks.line"), catalog.get("marks.id"), catalog.get("marks.name")});
-    for (const MarkRow& row : marking.rows()) {
+    for (const HandInRow& row : marking.rows()) {
         csv += "\r\n" + csv_text(row.student());
         for (std::size_t task = 0; task < assignment.exercises.size(); ++task)
             add_points(task_points(assignment, row, task));
@@ -89,31 +88,31 @@ std::string marks_csv(const Marking& marking, const render::Catalog& catalog, bo
 }
 
 std::string marks_json(const Marking& marking) {
-    const auto line_of = [&](const MarkRow& row) {
+    const auto line_of = [&](const HandInRow& row) {
         return "\n  " + file::one_line(row_json(*marking.assignment(), row));
     };
     return '[' + raft::join(marking.rows(), ",", line_of) + "\n]\n";
 }
 
 bool is_from_moodle(const Marking& marking) {
-    return std::ranges::any_of(marking.rows(), [](const MarkRow& row) { return row.account.platform == "moodle"; });
+    return std::ranges::any_of(marking.rows(), [](const HandInRow& row) { return row.account.platform == "moodle"; });
 }
 
 // A student sees at once whether the upload could be marked, but the points only when the teacher publishes them.
 std::string gradescope_results(const Marking& marking, const Language& language) {
-    const practice::Assignment& assignment = *marking.assignment();
-    std::vector<const MarkRow*> rows;
-    for (const MarkRow& row : marking.rows())
+    const Assignment& assignment = *marking.assignment();
+    std::vector<const HandInRow*> rows;
+    for (const HandInRow& row : marking.rows())
         rows.push_back(&row);
-    const MarkRow* marked = practice::deciding_row(assignment, rows);
+    const HandInRow* marked = deciding_row(assignment, rows);
     std::string output(language.catalog.get(marked == nullptr ? "marks.not_received" : "marks.received"));
     // Gradescope needs a score, so a changed task counts as 0 there, and the output says so.
-    const auto outdated = std::ranges::find(rows, MarkStatus::TaskChanged, &MarkRow::status);
+    const auto outdated = std::ranges::find(rows, HandInStatus::TaskChanged, &HandInRow::status);
     if (marked == nullptr && outdated != rows.end()) {
         marked = *outdated;
         output = language.catalog.get("marks.received_outdated");
     }
-    for (const MarkRow* row : rows) {
+    for (const HandInRow* row : rows) {
         if (row->needs_attention()) output += '\n' + row->file + ": " + short_note_text(*row, language.catalog);
     }
 

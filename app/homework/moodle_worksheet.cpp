@@ -9,9 +9,9 @@
 #include <algorithm>
 #include <functional>
 
+#include "app/homework/assignment/hand_in.h"
 #include "raft/core/join.h"
 #include "raft/file/text/typed_text.h"
-#include "raft/practice/hand_in.h"
 
 namespace app {
 namespace {
@@ -115,9 +115,8 @@ class WorksheetColumns {
             times_, [&](std::size_t column) { return !all_cells(column, std::not_fn(means_never)); });
         if (!grade_) return has_both_times() && (status_ || has_dash_for_time);
         const bool has_decimals = first_cell(*grade_ + 1).find_first_of(".,") != std::string_view::npos;
-        const bool may_be_form = std::ranges::any_of(records_, [](const Sheet::Record* record) {
-            return std::ranges::any_of(record->cells, practice::contains_hand_in);
-        });
+        const bool may_be_form = std::ranges::any_of(
+            records_, [](const Sheet::Record* record) { return std::ranges::any_of(record->cells, contains_hand_in); });
         return !may_be_form || status_ || has_decimals || has_both_times() || has_dash_for_time;
     }
 

@@ -3,36 +3,34 @@
 #include <fmt/format.h>
 #include <algorithm>
 
+#include "app/homework/assignment/student_names.h"
 #include "app/play/text/flaw_text.h"
 #include "app/practice/challenge_text.h"
 #include "app/practice/practice_text.h"
 #include "app/practice/quiz_table.h"
 #include "app/practice/quiz_text.h"
 #include "raft/core/join.h"
-#include "raft/practice/student_names.h"
 
 namespace app {
 namespace {
 
-using practice::WrongAnswer;
 using render::Catalog;
 
 constexpr std::size_t kMaxShownBytes = 300;
 
-std::string status_key(MarkStatus status) {
-    return "marks." + std::string(practice::kHandInStatusNames[static_cast<std::size_t>(status)]);
+std::string status_key(HandInStatus status) {
+    return "marks." + std::string(kHandInStatusNames[static_cast<std::size_t>(status)]);
 }
 
 // Returns a text for each flag of the row. `suffix` ends its key in the catalog.
-std::vector<std::string> flag_texts(const MarkRow& row, std::string_view suffix, const Catalog& catalog) {
-    std::vector<MarkFlag> flags(row.flags.begin(), row.flags.end());
+std::vector<std::string> flag_texts(const HandInRow& row, std::string_view suffix, const Catalog& catalog) {
+    std::vector<HandInFlag> flags(row.flags.begin(), row.flags.end());
     // A narrow column shows only the first, and these two say which grade the student gets.
     std::ranges::stable_sort(
-        flags, {}, [](MarkFlag flag) { return flag != MarkFlag::GradeKept && flag != MarkFlag::GradeReplaced; });
+        flags, {}, [](HandInFlag flag) { return flag != HandInFlag::GradeKept && flag != HandInFlag::GradeReplaced; });
     std::vector<std::string> texts;
-    for (const MarkFlag flag : flags) {
-        const std::string key =
-            fmt::format("marks.{}{}", practice::kHandInFlagNames[static_cast<std::size_t>(flag)], suffix);
+    for (const HandInFlag flag : flags) {
+        const std::string key = fmt::format("marks.{}{}", kHandInFlagNames[static_cast<std::size_t>(flag)], suffix);
         texts.push_back(catalog.fill(key, {{"file", file::printable(row.other_file, kMaxShownBytes)},
                                            {"typed", file::printable(row.hand_in.student, kMaxShownBytes)},
                                            {"grade", row.earlier_grade},
@@ -57,7 +55,7 @@ std::string_view wrong_answer_key(WrongAnswer::Kind kind) {
     return {};
 }
 
-void review_questions(std::span<const practice::Quiz> quizzes, const practice::Answer& answer, const Catalog& catalog,
+void review_questions(std::span<const practice::Quiz> quizzes, const Answer& answer, const Catalog& catalog,
                       TaskReview& review) {
     std::vector<std::string> lost; // the numbers of the questions that cost points
     for (std::size_t i = 0; i < quizzes.size(); ++i) {
@@ -87,12 +85,11 @@ std::string wrong_line_finding(const lesson::Challenge& challenge, std::optional
 }
 
 // The answer consists of the moves. A line of the code may precede them, and a suspected mistake may follow them.
-void review_challenge(const practice::Exercise& exercise, std::span<const std::string> answer, const Language& language,
+void review_challenge(const Exercise& exercise, std::span<const std::string> answer, const Language& language,
                       TaskReview& review) {
     const Catalog& catalog = language.catalog;
     const auto& challenge = std::get<lesson::Challenge>(exercise.task.what);
-    const std::optional<std::size_t> line =
-        answer.empty() ? std::nullopt : practice::read_line(challenge, answer.front());
+    const std::optional<std::size_t> line = answer.empty() ? std::nullopt : read_line(challenge, answer.front());
     practice::Attempt attempt(challenge, exercise.setup);
     for (const std::string& word : answer.subspan(line ? 1 : 0)) {
         const std::optional<practice::PlayerMove> move = attempt.find_move(word);
@@ -112,7 +109,7 @@ void review_challenge(const practice::Exercise& exercise, std::span<const std::s
     std::string named_mistake;
     std::string actual_mistake;
     for (const raft::Mistake suspect : challenge.suspects) {
-        const bool is_named = !answer.empty() && answer.back() == practice::write_suspect(suspect);
+        const bool is_named = !answer.empty() && answer.back() == write_suspect(suspect);
         const bool is_actual = exercise.setup.config.options.mistakes.contains(suspect);
         if (is_named) named_mistake = flaw_name(suspect, catalog);
         if (is_actual) actual_mistake = flaw_name(suspect, catalog);
@@ -136,11 +133,10 @@ std::string score_text(int hundredths, int max_hundredths, const Catalog& catalo
 }
 
 std::string_view outcome_text(TaskOutcome outcome, const Catalog& catalog) {
-    return catalog.get("review.outcome_" + std::string(practice::kTaskOutcomeNames[static_cast<std::size_t>(outcome)]));
+    return catalog.get("review.outcome_" + std::string(kTaskOutcomeNames[static_cast<std::size_t>(outcome)]));
 }
 
-std::string task_result_text(const practice::Exercise& exercise, const practice::TaskMark& mark,
-                             const Catalog& catalog) {
+std::string task_result_text(const Exercise& exercise, const TaskMark& mark, const Catalog& catalog) {
     std::string outcome(outcome_text(mark.outcome, catalog));
     if (mark.outcome == TaskOutcome::Changed || exercise.points == 0) return outcome;
     return fmt::format("{} · {} / {}", outcome, points_text(points_of(exercise, mark)), exercise.points);
@@ -153,20 +149,20 @@ std::string wrong_answer_text(const WrongAnswer& wrong, const Catalog& catalog) 
     return catalog.fill("review.in_question", {{"answer", text}, {"number", std::to_string(wrong.question)}});
 }
 
-std::string numbered_title(const practice::Assignment& assignment, std::size_t task, const Language& language) {
+std::string numbered_title(const Assignment& assignment, std::size_t task, const Language& language) {
     return std::to_string(task + 1) + ". " +
            exercise_title(assignment.exercises[task], language.code, language.catalog);
 }
 
-std::string row_title(const MarkRow& row) {
+std::string row_title(const HandInRow& row) {
     std::string title = row.student().empty() ? row.place() : row.student();
-    if (!practice::names_agree(title, row.account.name)) title += " · " + row.account.name;
+    if (!names_agree(title, row.account.name)) title += " · " + row.account.name;
     return file::printable(title, kMaxShownBytes);
 }
 
-std::string status_text(const MarkRow& row, const Catalog& catalog) {
-    if (row.status == MarkStatus::Marked) return {};
-    if (row.status == MarkStatus::Resubmitted && row.account.id.empty())
+std::string status_text(const HandInRow& row, const Catalog& catalog) {
+    if (row.status == HandInStatus::Marked) return {};
+    if (row.status == HandInStatus::Resubmitted && row.account.id.empty())
         return std::string(catalog.get("marks.resubmitted_or_namesake"));
     std::vector<std::string> changed;
     for (std::size_t i = 0; i < row.tasks.size(); ++i) {
@@ -175,25 +171,24 @@ std::string status_text(const MarkRow& row, const Catalog& catalog) {
     return catalog.fill(status_key(row.status), {{"tasks", raft::join(changed, ", ")}});
 }
 
-std::string note_text(const MarkRow& row, const Catalog& catalog) {
+std::string note_text(const HandInRow& row, const Catalog& catalog) {
     std::vector<std::string> sentences;
-    if (row.status != MarkStatus::Marked) sentences.push_back(status_text(row, catalog));
-    if (row.status == MarkStatus::TaskChanged) sentences.emplace_back(catalog.get("marks.restore_task"));
+    if (row.status != HandInStatus::Marked) sentences.push_back(status_text(row, catalog));
+    if (row.status == HandInStatus::TaskChanged) sentences.emplace_back(catalog.get("marks.restore_task"));
     std::ranges::move(flag_texts(row, "", catalog), std::back_inserter(sentences));
     return raft::join(sentences, " ");
 }
 
-std::string short_note_text(const MarkRow& row, const Catalog& catalog) {
+std::string short_note_text(const HandInRow& row, const Catalog& catalog) {
     std::vector<std::string> parts;
-    if (row.status != MarkStatus::Marked) parts.emplace_back(catalog.get(status_key(row.status) + ".short"));
+    if (row.status != HandInStatus::Marked) parts.emplace_back(catalog.get(status_key(row.status) + ".short"));
     std::ranges::move(flag_texts(row, ".short", catalog), std::back_inserter(parts));
     return raft::join(parts, " · ");
 }
 
-TaskReview review_task(const practice::Assignment& assignment, const MarkRow& row, std::size_t task,
-                       const Language& language) {
-    const practice::Exercise& exercise = assignment.exercises[task];
-    const practice::Answer& answer = row.answer_to(exercise);
+TaskReview review_task(const Assignment& assignment, const HandInRow& row, std::size_t task, const Language& language) {
+    const Exercise& exercise = assignment.exercises[task];
+    const Answer& answer = row.answer_to(exercise);
     const TaskOutcome outcome = row.tasks[task].outcome;
     TaskReview review;
     if (exercise.points == 0) review.findings.emplace_back(language.catalog.get("review.dropped"));
@@ -203,8 +198,7 @@ TaskReview review_task(const practice::Assignment& assignment, const MarkRow& ro
     } else if (std::holds_alternative<lesson::Challenge>(exercise.task.what)) {
         review_challenge(exercise, answer, language.with_names(exercise.setup.config.names), review);
     } else {
-        review_questions(practice::quizzes_of(assignment, exercise, row.hand_in.student), answer, language.catalog,
-                         review);
+        review_questions(quizzes_of(assignment, exercise, row.hand_in.student), answer, language.catalog, review);
     }
     return review;
 }

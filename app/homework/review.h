@@ -13,22 +13,21 @@ std::string points_text(int hundredths);
 std::string score_text(int hundredths, int max_hundredths, const render::Catalog& catalog);
 std::string_view outcome_text(TaskOutcome outcome, const render::Catalog& catalog);
 // "partly right · 0.5 / 1".
-std::string task_result_text(const practice::Exercise& exercise, const practice::TaskMark& mark,
-                             const render::Catalog& catalog);
-std::string wrong_answer_text(const practice::WrongAnswer& wrong, const render::Catalog& catalog);
+std::string task_result_text(const Exercise& exercise, const TaskMark& mark, const render::Catalog& catalog);
+std::string wrong_answer_text(const WrongAnswer& wrong, const render::Catalog& catalog);
 // "3. Who can be elected?"
-std::string numbered_title(const practice::Assignment& assignment, std::size_t task, const Language& language);
+std::string numbered_title(const Assignment& assignment, std::size_t task, const Language& language);
 
 // The following texts may contain what a student has typed, so they have no markup.
 
 // Names the row's student, or its file if the student is unknown. It adds the name of the student's account if that
 // differs, as it does when the student has typed a number.
-std::string row_title(const MarkRow& row);
+std::string row_title(const HandInRow& row);
 // Empty if the row is simply marked.
-std::string status_text(const MarkRow& row, const render::Catalog& catalog);
+std::string status_text(const HandInRow& row, const render::Catalog& catalog);
 // The status and the flags, in sentences and in a few words. They are for the teacher only.
-std::string note_text(const MarkRow& row, const render::Catalog& catalog);
-std::string short_note_text(const MarkRow& row, const render::Catalog& catalog);
+std::string note_text(const HandInRow& row, const render::Catalog& catalog);
+std::string short_note_text(const HandInRow& row, const render::Catalog& catalog);
 
 struct TaskReview {
     struct Question : AnswerReview {
@@ -40,8 +39,7 @@ struct TaskReview {
 };
 
 // Requires a row with points. It runs the engine.
-TaskReview review_task(const practice::Assignment& assignment, const MarkRow& row, std::size_t task,
-                       const Language& language);
+TaskReview review_task(const Assignment& assignment, const HandInRow& row, std::size_t task, const Language& language);
 
 // As plain text, for Gradescope and for screen readers.
 std::string review_text(const TaskReview& review, const render::Catalog& catalog);

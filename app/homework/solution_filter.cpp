@@ -43,7 +43,7 @@ Json with_keys_as_ids(const Json& json) {
 
 } // namespace
 
-Json source_for_students(const practice::Assignment& assignment) {
+Json source_for_students(const Assignment& assignment) {
     Json root = Json::parse(assignment.source);
     root["for_students"] = true;
     root.erase("misconceptions");
@@ -59,13 +59,13 @@ Json source_for_students(const practice::Assignment& assignment) {
     return root;
 }
 
-std::string translation_for_students(const practice::Assignment& assignment, std::string_view translation) {
+std::string translation_for_students(const Assignment& assignment, std::string_view translation) {
     const std::string strict = file::compact_json(std::get<file::JsonValue>(file::parse_json(translation)));
     Json root = with_keys_as_ids(Json::parse(strict));
     root.erase("misconceptions");
     for (Json& chapter : root["chapters"]) {
         Json& steps = chapter["beats"];
-        for (const practice::Exercise& exercise : assignment.exercises) {
+        for (const Exercise& exercise : assignment.exercises) {
             if (steps.contains(exercise.id)) remove_solution(steps[exercise.id], exercise.task);
         }
     }

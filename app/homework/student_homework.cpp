@@ -3,11 +3,11 @@
 #include <algorithm>
 
 #include "app/framework/user_json.h"
+#include "app/homework/assignment/class_marks.h"
+#include "app/homework/assignment/student_names.h"
 #include "app/homework/assignment_editor.h"
 #include "app/practice/assignment_files.h"
 #include "raft/lesson/lesson_json.h"
-#include "raft/practice/class_marks.h"
-#include "raft/practice/student_names.h"
 
 namespace app {
 namespace {
@@ -18,8 +18,8 @@ namespace {
 // answer and its digest, since the student may have opened an older copy by mistake.
 void switch_answers_to_this_version(AssignmentWork& work) {
     Work& stored = work.edit();
-    practice::Answers restored;
-    for (const practice::Exercise& exercise : work.assignment().exercises) {
+    Answers restored;
+    for (const Exercise& exercise : work.assignment().exercises) {
         const std::string earlier = std::exchange(stored.digests[exercise.id], exercise.digest);
         if (earlier.empty() || earlier == exercise.digest) continue;
         if (auto answer = stored.answers.extract(exercise.id))
@@ -33,11 +33,11 @@ void switch_answers_to_this_version(AssignmentWork& work) {
     if (!stored.answers.empty() && work.open_task_count() > 0) stored.is_unfinished = true;
 }
 
-std::optional<practice::Assignment> carried_assignment(const Workspace& workspace) {
+std::optional<Assignment> carried_assignment(const Workspace& workspace) {
     const std::optional<std::string> text = read_user_file(carried_file(workspace.assets));
     if (!text || !lesson::is_lesson(*text)) return std::nullopt;
     LoadedAssignment loaded = read_assignment(*text, shipped_challenges(workspace));
-    auto* assignment = std::get_if<practice::Assignment>(&loaded);
+    auto* assignment = std::get_if<Assignment>(&loaded);
     return assignment == nullptr ? std::nullopt : std::optional(std::move(*assignment));
 }
 
@@ -49,28 +49,27 @@ StudentHomework::StudentHomework(const Workspace& workspace)
       shipped_(shipped_challenges(workspace)),
       carried_(carried_assignment(workspace)) {}
 
-const std::vector<practice::Assignment>& StudentHomework::begun() const {
+const std::vector<Assignment>& StudentHomework::begun() const {
     if (begun_files_ == progress_.homework()) return begun_;
     begun_files_ = progress_.homework();
     begun_.clear();
     for (const std::string& text : begun_files_) {
         LoadedAssignment loaded = read_assignment(text, shipped_);
-        if (auto* assignment = std::get_if<practice::Assignment>(&loaded)) begun_.push_back(std::move(*assignment));
+        if (auto* assignment = std::get_if<Assignment>(&loaded)) begun_.push_back(std::move(*assignment));
     }
     return begun_;
 }
 
-std::shared_ptr<AssignmentWork> StudentHomework::open(practice::Assignment assignment) {
+std::shared_ptr<AssignmentWork> StudentHomework::open(Assignment assignment) {
     if (assignment.is_homework && assignment.settings.is_for_students) remember(assignment);
     return open_with(std::move(assignment), progress_);
 }
 
-std::shared_ptr<AssignmentWork> StudentHomework::open_trial(practice::Assignment assignment) {
+std::shared_ptr<AssignmentWork> StudentHomework::open_trial(Assignment assignment) {
     return open_with(std::move(assignment), trial_progress_);
 }
 
-std::shared_ptr<AssignmentWork> StudentHomework::open_with(practice::Assignment assignment,
-                                                           PracticeProgress& progress) {
+std::shared_ptr<AssignmentWork> StudentHomework::open_with(Assignment assignment, PracticeProgress& progress) {
     sign_out_of(assignment.fingerprint);
     // The screens of the same file share one object, so that signing in again also counts for the earlier ones.
     std::shared_ptr<AssignmentWork> work;
@@ -97,11 +96,11 @@ std::vector<std::shared_ptr<AssignmentWork>> StudentHomework::open_work() const 
 
 void StudentHomework::sign_in(AssignmentWork& work, const std::string& name, const std::string& pin_hash,
                               Spelling spelling) {
-    const practice::Assignment& assignment = work.assignment();
+    const Assignment& assignment = work.assignment();
     sign_out_of(assignment.fingerprint);
     for (const auto& other : open_work()) {
         const bool is_same_student =
-            practice::name_key(other->student()) == practice::name_key(name) && other->stored().pin_hash == pin_hash;
+            name_key(other->student()) == name_key(name) && other->stored().pin_hash == pin_hash;
         if (!is_same_student) other->sign_out();
     }
     work.sign_in(claim_work(work.progress(), assignment, name, pin_hash, spelling));
@@ -109,7 +108,7 @@ void StudentHomework::sign_in(AssignmentWork& work, const std::string& name, con
     if (!is_trial(work)) remember(assignment);
 }
 
-void StudentHomework::remember(const practice::Assignment& assignment) {
+void StudentHomework::remember(const Assignment& assignment) {
     std::vector<std::string> files = begun_files_except(assignment.fingerprint);
     files.insert(files.begin(), assignment.source);
     progress_.set_homework(std::move(files));
@@ -141,34 +140,34 @@ void StudentHomework::sign_out_of(const std::string& fingerprint) {
     }
 }
 
-const practice::Assignment* StudentHomework::find_open(const std::string& fingerprint) const {
+const Assignment* StudentHomework::find_open(const std::string& fingerprint) const {
     for (const auto& work : open_work()) {
-        const practice::Assignment& assignment = work->assignment();
+        const Assignment& assignment = work->assignment();
         if (assignment.is_homework && assignment.fingerprint == fingerprint && !is_trial(*work)) return &assignment;
     }
     return carried_ && carried_->is_homework && carried_->fingerprint == fingerprint ? carried() : nullptr;
 }
 
-bool StudentHomework::may_be_own(const practice::HandIn& hand_in) const {
+bool StudentHomework::may_be_own(const HandIn& hand_in) const {
     return find_open(hand_in.fingerprint) != nullptr || has_work(progress_, hand_in.fingerprint, hand_in.student);
 }
 
-const practice::Assignment* StudentHomework::find(const std::string& fingerprint) const {
-    if (const practice::Assignment* assignment = find_open(fingerprint)) return assignment;
-    const auto found = std::ranges::find(begun(), fingerprint, &practice::Assignment::fingerprint);
+const Assignment* StudentHomework::find(const std::string& fingerprint) const {
+    if (const Assignment* assignment = find_open(fingerprint)) return assignment;
+    const auto found = std::ranges::find(begun(), fingerprint, &Assignment::fingerprint);
     return found == begun().end() ? nullptr : &*found;
 }
 
-std::vector<const practice::Assignment*> StudentHomework::unfinished() const {
-    std::vector<const practice::Assignment*> result;
-    for (const practice::Assignment& assignment : begun()) {
+std::vector<const Assignment*> StudentHomework::unfinished() const {
+    std::vector<const Assignment*> result;
+    for (const Assignment& assignment : begun()) {
         if (!is_handed_in(assignment.fingerprint)) result.push_back(&assignment);
     }
     return result;
 }
 
 void StudentHomework::dismiss(const std::string& fingerprint) {
-    const auto found = std::ranges::find(begun(), fingerprint, &practice::Assignment::fingerprint);
+    const auto found = std::ranges::find(begun(), fingerprint, &Assignment::fingerprint);
     if (found != begun().end()) dismissed_ = *found;
     progress_.set_homework(begun_files_except(fingerprint));
 }
@@ -180,21 +179,21 @@ void StudentHomework::undo_dismiss() {
 
 std::vector<std::string> StudentHomework::begun_files_except(const std::string& fingerprint) const {
     std::vector<std::string> files;
-    for (const practice::Assignment& assignment : begun()) {
+    for (const Assignment& assignment : begun()) {
         if (assignment.fingerprint != fingerprint) files.push_back(assignment.source);
     }
     return files;
 }
 
-practice::Answers merge_hand_in(AssignmentWork& work, const practice::HandIn& hand_in) {
-    const practice::Assignment& assignment = work.assignment();
-    practice::Answers added;
-    practice::Answers conflicting;
+Answers merge_hand_in(AssignmentWork& work, const HandIn& hand_in) {
+    const Assignment& assignment = work.assignment();
+    Answers added;
+    Answers conflicting;
     for (std::size_t task = 0; task < assignment.exercises.size(); ++task) {
-        const practice::Exercise& exercise = assignment.exercises[task];
+        const Exercise& exercise = assignment.exercises[task];
         const auto answer = hand_in.answers.find(exercise.id);
-        if (answer == hand_in.answers.end() || !practice::had_exercise(assignment, hand_in, exercise)) continue;
-        const practice::Answer own = work.stored_answer(task);
+        if (answer == hand_in.answers.end() || !had_exercise(assignment, hand_in, exercise)) continue;
+        const Answer own = work.stored_answer(task);
         if (own.empty()) {
             added.insert(*answer);
         } else if (own != answer->second) {
@@ -205,7 +204,7 @@ practice::Answers merge_hand_in(AssignmentWork& work, const practice::HandIn& ha
     return conflicting;
 }
 
-void adopt_answers(AssignmentWork& work, const practice::Answers& answers) {
+void adopt_answers(AssignmentWork& work, const Answers& answers) {
     for (std::size_t task = 0; task < work.assignment().exercises.size(); ++task) {
         const std::string& id = work.assignment().exercises[task].id;
         if (!answers.contains(id)) continue;

@@ -77,7 +77,7 @@ UndoableEditor* Teaching::continue_draft(const std::string& key) {
 }
 
 // Changes that the file lacks remain a draft of their own, which the editor also offers through Undo.
-UndoableEditor& Teaching::open_in_editor(const practice::Assignment& assignment) {
+UndoableEditor& Teaching::open_in_editor(const Assignment& assignment) {
     UndoableEditor* editor = find_editor(assignment.fingerprint);
     if (editor != nullptr && editor->current().has_unsaved_changes())
         file_.drafts[random_id()] = editor->current().to_stored();
@@ -104,7 +104,7 @@ void Teaching::store_draft(const UndoableEditor& editor) {
 
 void Teaching::note_change(const UndoableEditor& editor) {
     store_draft(editor);
-    const practice::Assignment& assignment = editor.current().assignment();
+    const Assignment& assignment = editor.current().assignment();
     for (MarkingJob& job : jobs_) {
         if (job.is_for(assignment.fingerprint)) job.change_marking().set_assignment(assignment);
     }
@@ -114,7 +114,7 @@ void Teaching::note_change(const UndoableEditor& editor) {
         choose_job(assignment);
 }
 
-MarkingJob& Teaching::choose_job(const practice::Assignment& assignment) {
+MarkingJob& Teaching::choose_job(const Assignment& assignment) {
     if (MarkingJob* job = find_job(assignment.fingerprint)) {
         make_current(*job);
         return *job;
@@ -148,7 +148,7 @@ void Teaching::choose_job_for_hand_ins(std::span<const std::string> fingerprints
     if (!fingerprints.empty() && !current_job().is_unused()) jobs_.emplace_front();
 }
 
-void Teaching::mark_with(MarkingJob& job, const practice::Assignment& assignment) {
+void Teaching::mark_with(MarkingJob& job, const Assignment& assignment) {
     job.change_marking().set_assignment(assignment);
     if (find_editor(assignment.fingerprint) != nullptr) open_in_editor(assignment);
 }

@@ -15,7 +15,7 @@ namespace app {
 class Teaching {
   public:
     // `shipped` must outlive the object.
-    Teaching(const practice::Assignment& shipped, std::filesystem::path file)
+    Teaching(const Assignment& shipped, std::filesystem::path file)
         : shipped_(&shipped), file_(std::move(file)), jobs_(1) {}
 
     TeachingFile& file() { return file_; }
@@ -44,16 +44,16 @@ class Teaching {
     // Returns the editor of one of these drafts, or nullptr if the stored draft is damaged.
     UndoableEditor* continue_draft(const std::string& key);
     // Opens a file in the editor of its assignment, or in a new one.
-    UndoableEditor& open_in_editor(const practice::Assignment& assignment);
+    UndoableEditor& open_in_editor(const Assignment& assignment);
     // Call after each change of an editor. Stores its draft, and updates its marks.
     void note_change(const UndoableEditor& editor);
 
     // Makes the assignment's job the current one. If it has none, it gets one.
-    MarkingJob& choose_job(const practice::Assignment& assignment);
+    MarkingJob& choose_job(const Assignment& assignment);
     // Makes the job current that should get hand-ins with these fingerprints.
     void choose_job_for_hand_ins(std::span<const std::string> fingerprints);
     // Marks the job's hand-ins with this file. If its assignment is in an editor, that shows the file too.
-    void mark_with(MarkingJob& job, const practice::Assignment& assignment);
+    void mark_with(MarkingJob& job, const Assignment& assignment);
     // Lets this row count instead of the other hand-ins of its student.
     void choose_hand_in(MarkingJob& job, std::size_t row);
     void undo_choice(MarkingJob& job, std::size_t row);
@@ -64,7 +64,7 @@ class Teaching {
     UndoableEditor* restore_editor(const StoredDraft& stored);
     void store_draft(const UndoableEditor& editor);
 
-    const practice::Assignment* shipped_;
+    const Assignment* shipped_;
     TeachingFile file_;
     std::optional<RunDraft> discarded_lesson_;
     // The current one is the first of each list.

@@ -15,7 +15,7 @@ void UndoableEditor::undo() {
     earlier_.pop_back();
 }
 
-void UndoableEditor::open(const practice::Assignment& assignment) {
+void UndoableEditor::open(const Assignment& assignment) {
     if (current_.has_unsaved_tasks()) {
         keep_for_undo();
         has_replaced_changes_ = true;
@@ -35,7 +35,7 @@ void UndoableEditor::edit(const AssignmentDraft& draft) {
     current_.edit(draft);
 }
 
-void UndoableEditor::add_tasks_of(const practice::Assignment& other) {
+void UndoableEditor::add_tasks_of(const Assignment& other) {
     keep_for_undo();
     current_.add_tasks_of(other);
 }

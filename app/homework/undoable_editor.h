@@ -22,10 +22,10 @@ class UndoableEditor {
     void undo();
 
     // These are the functions of AssignmentEditor. A change that only concerns texts gets no undo step of its own.
-    void open(const practice::Assignment& assignment);
+    void open(const Assignment& assignment);
     void renew_id();
     void edit(const AssignmentDraft& draft);
-    void add_tasks_of(const practice::Assignment& other);
+    void add_tasks_of(const Assignment& other);
     void note_saved();
     void discard_changes();
 

@@ -67,14 +67,14 @@ struct Block {
 };
 
 struct PaperTask {
-    const practice::Exercise* exercise;
+    const Exercise* exercise;
     std::vector<practice::Quiz> quizzes;
 };
 
-std::vector<PaperTask> tasks_of_sheet(const practice::Assignment& assignment, int sheet) {
+std::vector<PaperTask> tasks_of_sheet(const Assignment& assignment, int sheet) {
     std::vector<PaperTask> tasks;
-    for (const practice::Exercise& exercise : assignment.exercises) {
-        auto quizzes = practice::quizzes_of(assignment, exercise, "worksheet " + std::to_string(sheet));
+    for (const Exercise& exercise : assignment.exercises) {
+        auto quizzes = quizzes_of(assignment, exercise, "worksheet " + std::to_string(sheet));
         if (!quizzes.empty()) tasks.push_back({&exercise, std::move(quizzes)});
     }
     return tasks;
@@ -116,8 +116,8 @@ void add_solution(Block& block, const practice::Quiz& quiz, const render::Catalo
     block.add(quiz_details(quiz, catalog));
 }
 
-std::vector<Block> blocks_of(const practice::Assignment& assignment, std::span<const PaperTask> tasks,
-                             bool is_answer_key, const Language& language) {
+std::vector<Block> blocks_of(const Assignment& assignment, std::span<const PaperTask> tasks, bool is_answer_key,
+                             const Language& language) {
     const render::Catalog& catalog = language.catalog;
     const bool is_weighted =
         std::ranges::any_of(tasks, [](const PaperTask& task) { return task.exercise->points != 1; });
@@ -217,14 +217,13 @@ std::string answer_table(const std::string& rows, int sheets, std::size_t tasks,
 
 } // namespace
 
-bool has_paper_questions(const practice::Assignment& assignment) {
-    return std::ranges::any_of(assignment.exercises, [](const practice::Exercise& exercise) {
+bool has_paper_questions(const Assignment& assignment) {
+    return std::ranges::any_of(assignment.exercises, [](const Exercise& exercise) {
         return !std::holds_alternative<lesson::Challenge>(exercise.task.what);
     });
 }
 
-std::string worksheets_html(const practice::Assignment& assignment, int variants, bool is_answer_key,
-                            const Language& language) {
+std::string worksheets_html(const Assignment& assignment, int variants, bool is_answer_key, const Language& language) {
     const render::Catalog& catalog = language.catalog;
     const std::string title = lesson::strip_markup(localized_text(assignment.title, language.code));
     std::string body;

@@ -4,19 +4,18 @@
 #include <string>
 
 #include "app/framework/text/languages.h"
-#include "raft/practice/assignment.h"
+#include "app/homework/assignment/assignment.h"
 
 namespace app {
 
 inline constexpr int kMaxWorksheets = 500;
 
 // Returns whether the assignment has a task that can be answered on paper. A challenge cannot.
-bool has_paper_questions(const practice::Assignment& assignment);
+bool has_paper_questions(const Assignment& assignment);
 
 // Returns the students' sheets, or the answer key. The pages fit both A4 and Letter. Each variant has an even number of
 // them, so it begins on a front side. The answer key begins with a table of all answers, followed by the questions with
 // their reasons.
-std::string worksheets_html(const practice::Assignment& assignment, int variants, bool is_answer_key,
-                            const Language& language);
+std::string worksheets_html(const Assignment& assignment, int variants, bool is_answer_key, const Language& language);
 
 } // namespace app

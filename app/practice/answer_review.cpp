@@ -12,7 +12,7 @@ TaskOutcome outcome_of_answer(const practice::Quiz& quiz, const std::string& giv
 
 // A hand-in may hold any text, so an answer that the question does not offer is not repeated.
 std::string given_answer_text(const practice::Quiz& quiz, const std::string& given, const render::Catalog& catalog) {
-    if (practice::is_offered(quiz, given)) return choice_text(quiz, given, catalog);
+    if (is_offered(quiz, given)) return choice_text(quiz, given, catalog);
     return given.empty() ? "" : "?";
 }
 
@@ -28,7 +28,7 @@ AnswerReview review_answer(const practice::Quiz& quiz, const std::string& given,
     const std::string right = choice_text(quiz, quiz.correct, catalog);
     return {.outcome = outcome_of_answer(quiz, given),
             .verdict = verdict_text(given_answer_text(quiz, given, catalog), right, catalog),
-            .reason = quiz_reason(quiz, catalog, practice::is_offered(quiz, given) ? given : ""),
+            .reason = quiz_reason(quiz, catalog, is_offered(quiz, given) ? given : ""),
             .details = quiz_details(quiz, catalog)};
 }
 

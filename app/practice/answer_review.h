@@ -3,12 +3,10 @@
 
 #include <string>
 
-#include "raft/practice/task_mark.h"
+#include "app/homework/assignment/task_mark.h"
 #include "render/scene/catalog.h"
 
 namespace app {
-
-using practice::TaskOutcome;
 
 // The texts of a review have **bold** words.
 struct AnswerReview {

@@ -7,6 +7,7 @@
 
 #include "app/framework/lesson_library.h"
 #include "app/play/lesson/run_as_lesson.h"
+#include "app/system/text_hash.h"
 #include "raft/file/scenario/config_json.h"
 #include "raft/file/scenario/format.h"
 #include "raft/file/text/json_writer.h"
@@ -39,19 +40,19 @@ LoadedAssignment load_challenges(const std::filesystem::path& assets) {
     const auto loaded = load_lesson(path);
     if (const auto* problem = std::get_if<file::Problem>(&loaded))
         return file::Problem{path + ": " + problem->location, problem->message};
-    return practice::assignment_of(std::get<LoadedLesson>(loaded).lesson, {});
+    return assignment_of(std::get<LoadedLesson>(loaded).lesson, {});
 }
 
-LoadedAssignment assignment_of(const lesson::Lesson& lesson, const std::filesystem::path& assets) {
+LoadedAssignment load_assignment(const lesson::Lesson& lesson, const std::filesystem::path& assets) {
     LoadedAssignment shipped = load_challenges(assets);
-    const auto* challenges = std::get_if<practice::Assignment>(&shipped);
-    return challenges == nullptr ? shipped : practice::assignment_of(lesson, challenges->exercises);
+    const auto* challenges = std::get_if<Assignment>(&shipped);
+    return challenges == nullptr ? shipped : assignment_of(lesson, challenges->exercises);
 }
 
-LoadedAssignment read_assignment(std::string_view text, const practice::Assignment& shipped) {
+LoadedAssignment read_assignment(std::string_view text, const Assignment& shipped) {
     const auto loaded = read_lesson(text, "-");
     if (const auto* problem = std::get_if<file::Problem>(&loaded)) return *problem;
-    return practice::assignment_of(std::get<LoadedLesson>(loaded).lesson, shipped.exercises);
+    return assignment_of(std::get<LoadedLesson>(loaded).lesson, shipped.exercises);
 }
 
 // --- Writing ---
@@ -105,7 +106,7 @@ std::string write_challenge(const ChallengeDraft& draft, const OfferedGoal& goal
     }
     // Progress is kept by title and id, so another challenge of the same title needs another id.
     const std::string id =
-        fmt::format("challenge-{}", practice::hash_of_text(0, file::one_line(world) + goal.condition) % 1'000'000);
+        fmt::format("challenge-{}", hash_of_text(0, file::one_line(world) + goal.condition) % 1'000'000);
     Json lesson{{"raftarium", file::kLessonFormat}, {"languages", Json::array()}, {"title", texts_json(title)}};
     for (const auto& [language, text] : title.all())
         lesson["languages"].push_back(language);

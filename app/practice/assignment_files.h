@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "app/framework/text/languages.h"
+#include "app/homework/assignment/hand_in.h"
 #include "raft/file/scenario/scenario.h"
 #include "raft/file/text/json_writer.h"
-#include "raft/practice/hand_in.h"
 
 namespace app {
 
@@ -17,14 +17,14 @@ namespace app {
 
 std::filesystem::path challenges_path(const std::filesystem::path& assets);
 
-using LoadedAssignment = std::variant<practice::Assignment, file::Problem>;
+using LoadedAssignment = std::variant<Assignment, file::Problem>;
 
 // The challenges that come with the program.
 LoadedAssignment load_challenges(const std::filesystem::path& assets);
 
 // Resolves the lesson's references to the shipped challenges.
-LoadedAssignment assignment_of(const lesson::Lesson& lesson, const std::filesystem::path& assets);
-LoadedAssignment read_assignment(std::string_view text, const practice::Assignment& shipped);
+LoadedAssignment load_assignment(const lesson::Lesson& lesson, const std::filesystem::path& assets);
+LoadedAssignment read_assignment(std::string_view text, const Assignment& shipped);
 
 // --- Writing ---
 

@@ -2,9 +2,10 @@
 
 #include <algorithm>
 
+#include "app/homework/assignment/hand_in.h"
 #include "app/practice/drill.h"
 #include "app/system/file_system.h"
-#include "raft/practice/hand_in.h"
+#include "app/system/text_hash.h"
 
 namespace app {
 namespace {
@@ -43,38 +44,38 @@ void AssignmentWork::sign_in(SignIn student) {
 
 std::size_t AssignmentWork::open_task_count() const {
     const Work& work = stored();
-    const auto is_open = [&](const practice::Exercise& exercise) { return !work.finished.contains(exercise.id); };
+    const auto is_open = [&](const Exercise& exercise) { return !work.finished.contains(exercise.id); };
     return static_cast<std::size_t>(std::ranges::count_if(assignment_.exercises, is_open));
 }
 
 bool AssignmentWork::needs_student() const {
     if (!assignment_.is_homework) return false;
     const auto& digests = stored().digests;
-    const auto has_other_version = [&](const practice::Exercise& exercise) {
+    const auto has_other_version = [&](const Exercise& exercise) {
         return digests.contains(exercise.id) && digests.at(exercise.id) != exercise.digest;
     };
     return !is_signed_in() || std::ranges::any_of(assignment_.exercises, has_other_version);
 }
 
 OfferTextFile AssignmentWork::hand_in_file(std::string_view language) const {
-    practice::HandIn hand_in{student(), assignment_.fingerprint, stored().answers};
+    HandIn hand_in{student(), assignment_.fingerprint, stored().answers};
     for (const auto& [id, digest] : stored().digests)
         hand_in.digests.push_back(digest);
     return {file_stem(assignment_.title.in(language)) + '-' + file_stem(student()) + ".txt",
-            practice::write_hand_in(hand_in) + '\n'};
+            write_hand_in(hand_in) + '\n'};
 }
 
 bool AssignmentWork::is_challenge(std::size_t task) const {
     return std::holds_alternative<lesson::Challenge>(assignment_.exercises[task].task.what);
 }
 
-practice::Answer AssignmentWork::stored_answer(std::size_t task) const {
-    const practice::Answers& answers = stored().answers;
+Answer AssignmentWork::stored_answer(std::size_t task) const {
+    const Answers& answers = stored().answers;
     const auto found = answers.find(assignment_.exercises[task].id);
-    return found == answers.end() ? practice::Answer() : found->second;
+    return found == answers.end() ? Answer() : found->second;
 }
 
-void AssignmentWork::store_answer(std::size_t task, const practice::Answer& answer) {
+void AssignmentWork::store_answer(std::size_t task, const Answer& answer) {
     const std::string& id = assignment_.exercises[task].id;
     Work& work = edit();
     work.answers[id] = answer;
@@ -109,7 +110,7 @@ void AssignmentWork::undo_restart(std::size_t task) {
 // --- Challenges ---
 
 ChallengePlayer AssignmentWork::resume_challenge(std::size_t task) const {
-    const practice::Exercise& exercise = assignment_.exercises[task];
+    const Exercise& exercise = assignment_.exercises[task];
     const bool was_helped = stored().helped.contains(exercise.id);
     return {exercise, stored_answer(task), assignment_.is_homework, *languages_, was_helped};
 }
@@ -122,7 +123,7 @@ ChallengePlayer AssignmentWork::restart_challenge(std::size_t task, const Challe
 }
 
 void AssignmentWork::record(std::size_t task, const ChallengePlayer& player) {
-    const practice::Exercise& exercise = assignment_.exercises[task];
+    const Exercise& exercise = assignment_.exercises[task];
     store_answer(task, player.answer());
     Work& work = edit();
     if (player.was_helped()) {
@@ -152,23 +153,23 @@ std::uint32_t AssignmentWork::try_number(std::size_t task) const {
 
 // The questions of homework depend on the student, and all others on the number of the try.
 std::vector<practice::Quiz> AssignmentWork::quizzes_of_try(std::size_t task, std::uint32_t number) const {
-    const practice::Exercise& exercise = assignment_.exercises[task];
+    const Exercise& exercise = assignment_.exercises[task];
     const std::vector<std::string>& cases = exercise.task.cases;
-    if (assignment_.is_homework) return practice::quizzes_of(assignment_, exercise, student());
-    if (number < kFirstDrillTry || cases.empty()) return practice::quizzes_of(assignment_, exercise, "", number);
+    if (assignment_.is_homework) return quizzes_of(assignment_, exercise, student());
+    if (number < kFirstDrillTry || cases.empty()) return quizzes_of(assignment_, exercise, "", number);
     return first_drill_round(number == kFirstDrillTry ? unsolved_cases(cases, stored()) : cases,
-                             practice::hash_of_text(number, exercise.id));
+                             hash_of_text(number, exercise.id));
 }
 
 QuizPlayer AssignmentWork::resume_questions(std::size_t task) const {
     const std::uint32_t number = try_number(task);
     return {quizzes_of_try(task, number), stored_answer(task),
             assignment_.is_homework ? QuizPlayer::Mode::Homework : QuizPlayer::Mode::Drill, *languages_,
-            practice::hash_of_text(number, assignment_.exercises[task].id)};
+            hash_of_text(number, assignment_.exercises[task].id)};
 }
 
 QuizPlayer AssignmentWork::restart_questions(std::size_t task) {
-    const practice::Exercise& exercise = assignment_.exercises[task];
+    const Exercise& exercise = assignment_.exercises[task];
     const std::vector<practice::Quiz> seen = quizzes_of_try(task, try_number(task));
     keep_for_undo(task, {.answer = stored_answer(task), .number = try_number(task)});
     store_answer(task, {});
@@ -200,7 +201,7 @@ void AssignmentWork::record(std::size_t task, const QuizPlayer& player) {
 
 // The result is that of the stored answers or, if there are none, the sum over the drill's cases.
 Score AssignmentWork::earlier_score(std::size_t task) const {
-    const practice::Answer answer = stored_answer(task);
+    const Answer answer = stored_answer(task);
     Score score;
     if (answer.empty()) {
         for (const std::string& id : assignment_.exercises[task].task.cases) {

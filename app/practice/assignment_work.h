@@ -25,11 +25,10 @@ class AssignmentWork {
     };
 
     // The progress and the languages must outlive the object.
-    AssignmentWork(practice::Assignment assignment, Source source, PracticeProgress& progress,
-                   const Languages& languages)
+    AssignmentWork(Assignment assignment, Source source, PracticeProgress& progress, const Languages& languages)
         : assignment_(std::move(assignment)), source_(source), progress_(&progress), languages_(&languages) {}
 
-    const practice::Assignment& assignment() const { return assignment_; }
+    const Assignment& assignment() const { return assignment_; }
     Source source() const { return source_; }
     bool is_shipped() const { return source_ != Source::File; }
     PracticeProgress& progress() const { return *progress_; }
@@ -53,7 +52,7 @@ class AssignmentWork {
     // --- Tasks, by their index in the assignment. A task is either a challenge or a series of questions. ---
 
     bool is_challenge(std::size_t task) const;
-    practice::Answer stored_answer(std::size_t task) const;
+    Answer stored_answer(std::size_t task) const;
 
     // These two continue where the student has left the task.
     ChallengePlayer resume_challenge(std::size_t task) const;
@@ -80,9 +79,9 @@ class AssignmentWork {
     std::vector<practice::Quiz> quizzes_of_try(std::size_t task, std::uint32_t number) const;
     Score earlier_score(std::size_t task) const;
     void keep_for_undo(std::size_t task, EarlierTry earlier);
-    void store_answer(std::size_t task, const practice::Answer& answer);
+    void store_answer(std::size_t task, const Answer& answer);
 
-    practice::Assignment assignment_;
+    Assignment assignment_;
     Source source_;
     PracticeProgress* progress_;
     const Languages* languages_;

@@ -29,7 +29,7 @@ class ChallengePlayback {
     std::size_t advance_replay(const ChallengePlayer& player, double seconds);
 
     std::optional<Session> session_; // plays the moves of `answer_`
-    practice::Answer answer_;
+    Answer answer_;
     std::size_t turn_ = 0;
     std::optional<std::size_t> chosen_turn_;
     std::optional<std::size_t> turn_before_click_; // set while the moves of the last click are animated

@@ -57,7 +57,7 @@ std::string idea_note(const ChallengePlayer& player, const Catalog& catalog) {
 
 } // namespace
 
-ChallengePlayer::ChallengePlayer(const practice::Exercise& exercise, const practice::Answer& answer, bool is_homework,
+ChallengePlayer::ChallengePlayer(const Exercise& exercise, const Answer& answer, bool is_homework,
                                  const Languages& languages, bool was_helped)
     : languages_(&languages),
       is_homework_(is_homework),
@@ -75,12 +75,12 @@ ChallengePlayer::ChallengePlayer(const practice::Exercise& exercise, const pract
     update();
 }
 
-practice::Answer ChallengePlayer::answer() const {
-    practice::Answer answer;
-    if (line_) answer.push_back(practice::write_line(*line_));
+Answer ChallengePlayer::answer() const {
+    Answer answer;
+    if (line_) answer.push_back(write_line(*line_));
     for (const Turn& turn : std::span(turns_).subspan(1))
         answer.push_back(turn.move);
-    if (suspect_) answer.push_back(practice::write_suspect(*suspect_));
+    if (suspect_) answer.push_back(write_suspect(*suspect_));
     return answer;
 }
 
@@ -136,12 +136,12 @@ std::optional<std::size_t> ChallengePlayer::crux_of(const PlayerMove& move) cons
 // Returns false if the word is not a line or suspect that the student may choose now.
 bool ChallengePlayer::guess(const std::string& word) {
     const lesson::Challenge& challenge = attempt().challenge();
-    if (const auto line = practice::read_line(challenge, word); line && is_reading_code()) {
+    if (const auto line = read_line(challenge, word); line && is_reading_code()) {
         line_ = line;
         if (is_reading_code()) was_helped_ = true; // the guess was wrong
         return true;
     }
-    const auto suspect = std::ranges::find(challenge.suspects, word, practice::write_suspect);
+    const auto suspect = std::ranges::find(challenge.suspects, word, write_suspect);
     if (!attempt().is_solved() || suspect == challenge.suspects.end()) return false;
     suspect_ = *suspect;
     if (!is_finished()) was_helped_ = true; // the guess was wrong
@@ -324,8 +324,8 @@ void ChallengePlayer::ask_for_hint() {
 }
 
 // Returns whether the solution continues the moves so far. It may have marked another of the faulty lines.
-bool ChallengePlayer::follows(const practice::Answer& solution) const {
-    const practice::Answer own = answer();
+bool ChallengePlayer::follows(const Answer& solution) const {
+    const Answer own = answer();
     const int first_move = line_ ? 1 : 0;
     return own.size() < solution.size() &&
            std::equal(own.begin() + first_move, own.end(), solution.begin() + first_move);
@@ -372,7 +372,7 @@ void ChallengePlayer::continue_search() {
 
 // --- Demonstrating a solution ---
 
-void ChallengePlayer::demonstrate_step(const practice::Answer& model) {
+void ChallengePlayer::demonstrate_step(const Answer& model) {
     const bool is_stuck =
         turns_.back().dead_end || hint_ == Hint::NoWay || (hint_ == Hint::Searching && is_search_slow());
     if (prediction_) {
@@ -402,7 +402,7 @@ Caption caption_of(const ChallengePlayer::Reason& reason, std::string_view langu
             reason.is_flawed ? Caption::Tone::Trouble : Caption::Tone::Plain};
 }
 
-Caption caption_of(const ChallengePlayer& player, const practice::Exercise& exercise, const Language& language) {
+Caption caption_of(const ChallengePlayer& player, const Exercise& exercise, const Language& language) {
     using Hint = ChallengePlayer::Hint;
     const Catalog& catalog = language.catalog;
     const practice::Attempt& attempt = player.attempt();

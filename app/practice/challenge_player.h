@@ -46,14 +46,14 @@ class ChallengePlayer {
     };
 
     // Replays `answer` up to its first illegal move. Homework has no help from the explorer.
-    ChallengePlayer(const practice::Exercise& exercise, const practice::Answer& answer, bool is_homework,
-                    const Languages& languages, bool was_helped = false);
+    ChallengePlayer(const Exercise& exercise, const Answer& answer, bool is_homework, const Languages& languages,
+                    bool was_helped = false);
 
     // The first turn is the start of the challenge, and has no move.
     const std::vector<Turn>& turns() const { return turns_; }
     const practice::Attempt& attempt() const { return turns_.back().attempt; }
     const history::History& history() const { return run_->history(0); }
-    practice::Answer answer() const;
+    Answer answer() const;
     // What decided the last click, and whether the student has predicted it.
     const Reason& reason() const { return reason_; }
     // Describes the violation, if the goal was to violate any property.
@@ -76,7 +76,7 @@ class ChallengePlayer {
     Rating rating() const;
     bool can_undo() const { return turns_.size() > 1 || prediction_ || (is_homework_ && line_); }
 
-    // Takes a word of practice::Answer or, for a prediction, "yes" or "no". It ignores one that is not possible.
+    // Takes a word of Answer or, for a prediction, "yes" or "no". It ignores one that is not possible.
     void give(const std::string& word, bool with_reply = false);
     // Takes back one click.
     void undo();
@@ -95,7 +95,7 @@ class ChallengePlayer {
     // Takes the next step of `model`, a complete answer that a lecture demonstrates. A crux takes two steps: the first
     // asks for a prediction, and the second plays the move. If the class has made other moves, this searches for a
     // solution that continues them. If it finds none, the next call takes those moves back.
-    void demonstrate_step(const practice::Answer& model);
+    void demonstrate_step(const Answer& model);
 
     // Returns whether the explorer is looking for a hint or for the proof of a dead end.
     bool is_searching() const { return search_.has_value(); }
@@ -113,7 +113,7 @@ class ChallengePlayer {
     void ask_or_play(Prediction click);
     void deliver(const Prediction& click, std::optional<bool> predicted);
     void find_next_move();
-    bool follows(const practice::Answer& solution) const;
+    bool follows(const Answer& solution) const;
     void explain_new_turns();
     void explain_last_click();
     void update();
@@ -135,11 +135,11 @@ class ChallengePlayer {
     bool plays_found_move_ = false; // demonstrate_step() waits for the search
     std::optional<LiveSearch> search_;
     std::optional<practice::PlayerMove> hinted_move_;
-    practice::Answer solution_; // the explorer's latest solution, including the moves before the hint
+    Answer solution_; // the explorer's latest solution, including the moves before the hint
 };
 
 // What the screen says most prominently: the task, a question, a hint, or what decided the last move.
 Caption caption_of(const ChallengePlayer::Reason& reason, std::string_view language);
-Caption caption_of(const ChallengePlayer& player, const practice::Exercise& exercise, const Language& language);
+Caption caption_of(const ChallengePlayer& player, const Exercise& exercise, const Language& language);
 
 } // namespace app

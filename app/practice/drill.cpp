@@ -5,8 +5,9 @@
 #include <set>
 #include <utility>
 
+#include "app/homework/assignment/assignment.h"
 #include "app/practice/misconceptions.h"
-#include "raft/practice/assignment.h"
+#include "app/system/text_hash.h"
 
 namespace app {
 namespace {
@@ -19,7 +20,7 @@ class DrillRandom {
     explicit DrillRandom(std::uint64_t seed) : state_(seed) {}
 
     std::uint64_t next() {
-        state_ = practice::hash_of_text(state_, "drill");
+        state_ = hash_of_text(state_, "drill");
         return state_;
     }
 

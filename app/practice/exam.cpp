@@ -10,6 +10,7 @@
 #include "app/practice/misconceptions.h"
 #include "app/practice/quiz_table.h"
 #include "app/practice/quiz_text.h"
+#include "app/system/text_hash.h"
 
 namespace app {
 namespace {
@@ -80,14 +81,14 @@ bool is_situation(const lesson::Chapter& chapter) {
 
 // Sorting by this key shuffles. Unlike std::shuffle, it gives a stored try the same order with every compiler.
 std::uint64_t shuffle_key(std::uint32_t try_number, const std::string& id) {
-    return practice::hash_of_text(try_number, id);
+    return hash_of_text(try_number, id);
 }
 
-std::vector<ExamQuestion> generate_first_edition(const practice::Assignment& generated, std::uint32_t try_number) {
+std::vector<ExamQuestion> generate_first_edition(const Assignment& generated, std::uint32_t try_number) {
     std::vector<ExamQuestion> questions;
-    for (const practice::Exercise& exercise : generated.exercises) {
+    for (const Exercise& exercise : generated.exercises) {
         // The number of the try takes the place of a student's name.
-        std::vector<practice::Quiz> quizzes = practice::quizzes_of(generated, exercise, std::to_string(try_number));
+        std::vector<practice::Quiz> quizzes = quizzes_of(generated, exercise, std::to_string(try_number));
         for (std::size_t i = 0; i < quizzes.size(); ++i) {
             questions.push_back(
                 {exercise.id + '.' + std::to_string(i + 1), idea_in(exercise.id), std::move(quizzes[i])});
@@ -112,8 +113,7 @@ std::vector<ExamQuestion> generate_later_edition(std::uint32_t edition, std::uin
         Misconceptions exposed = misconceptions_of(row.case_id);
         std::erase_if(exposed, [&](const Misconception& other) { return other.id != row.misconception; });
         const std::string id(row.id);
-        questions.push_back(
-            {id, idea_in(id), question_exposing(row.case_id, exposed, practice::hash_of_text(try_number, id))});
+        questions.push_back({id, idea_in(id), question_exposing(row.case_id, exposed, hash_of_text(try_number, id))});
     }
     return questions;
 }
@@ -168,14 +168,13 @@ std::variant<ExamSource, file::Problem> load_exam_source(const std::filesystem::
 
     const auto tasks = load_lesson(generated_path);
     if (const auto* problem = std::get_if<file::Problem>(&tasks)) return in_file(generated_path, *problem);
-    auto generated = practice::assignment_of(std::get<LoadedLesson>(tasks).lesson, {});
+    auto generated = assignment_of(std::get<LoadedLesson>(tasks).lesson, {});
     if (const auto* problem = std::get_if<file::Problem>(&generated)) return in_file(generated_path, *problem);
     auto situations = load_lesson(situations_path);
     if (const auto* problem = std::get_if<file::Problem>(&situations)) return in_file(situations_path, *problem);
 
-    ExamSource source{std::get<practice::Assignment>(std::move(generated)),
-                      std::get<LoadedLesson>(std::move(situations)).lesson};
-    for (const practice::Exercise& exercise : source.generated.exercises) {
+    ExamSource source{std::get<Assignment>(std::move(generated)), std::get<LoadedLesson>(std::move(situations)).lesson};
+    for (const Exercise& exercise : source.generated.exercises) {
         if (exercise.task.cases.empty())
             return in_file(generated_path, {exercise.id, "expected a question with cases"});
     }

@@ -29,7 +29,7 @@ inline constexpr auto kKeyIdeas = std::to_array<std::string_view>({"up-to-date",
 // What the questions are drawn from. The id of each task and each chapter is IDEA-N, such as "persistence-2".
 struct ExamSource {
     // The generated questions of the first edition, which lectures ask too. Later ones are listed in exam.cpp.
-    practice::Assignment generated;
+    Assignment generated;
     // A try asks one chapter of this lesson for each idea. The chapter's first step describes a situation, and its
     // second step asks what follows.
     lesson::Lesson situations;

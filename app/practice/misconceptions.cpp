@@ -4,7 +4,8 @@
 #include <array>
 #include <functional>
 
-#include "raft/practice/assignment.h"
+#include "app/homework/assignment/assignment.h"
+#include "app/system/text_hash.h"
 #include "raft/practice/question_cases.h"
 
 namespace app {
@@ -358,7 +359,7 @@ std::string_view misconception_behind(const practice::Quiz& quiz, std::string_vi
 
 practice::Quiz question_exposing(std::string_view case_id, const Misconceptions& misconceptions, std::uint64_t seed) {
     while (true) {
-        seed = practice::hash_of_text(seed, case_id);
+        seed = hash_of_text(seed, case_id);
         practice::Quiz quiz = practice::quiz_of_case(case_id, seed);
         offer_all_sent_indexes(quiz);
         if (std::ranges::all_of(misconceptions, [&](const Misconception& row) { return row.is_exposed_by(quiz); }))

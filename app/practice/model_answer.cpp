@@ -24,10 +24,10 @@ std::optional<std::string> message_named(std::string_view word, const practice::
 
 } // namespace
 
-std::optional<practice::Answer> answer_of_script(const practice::Exercise& exercise, std::string_view script) {
+std::optional<Answer> answer_of_script(const Exercise& exercise, std::string_view script) {
     practice::Attempt attempt(std::get<lesson::Challenge>(exercise.task.what), exercise.setup);
-    practice::Answer answer;
-    if (!attempt.challenge().code.empty()) answer.push_back(practice::write_line(attempt.challenge().wrong_line));
+    Answer answer;
+    if (!attempt.challenge().code.empty()) answer.push_back(write_line(attempt.challenge().wrong_line));
     const auto play = [&](const std::string& move) {
         answer.push_back(move);
         return attempt.play(move);
@@ -42,8 +42,7 @@ std::optional<practice::Answer> answer_of_script(const practice::Exercise& exerc
     return answer;
 }
 
-std::variant<practice::Answer, file::Problem> load_model_answer(const std::filesystem::path& assets,
-                                                                const practice::Exercise& exercise) {
+std::variant<Answer, file::Problem> load_model_answer(const std::filesystem::path& assets, const Exercise& exercise) {
     const std::filesystem::path path = assets / "challenges" / "solutions.json";
     const nlohmann::json solutions = read_user_json(path);
     const nlohmann::json& script = member_of(solutions, exercise.id);
@@ -51,8 +50,7 @@ std::variant<practice::Answer, file::Problem> load_model_answer(const std::files
     if (!answer || answer->empty())
         return file::Problem{path.string() + ": " + exercise.id, "expected possible moves, such as \"timeout A, A>B\""};
     for (const raft::Mistake suspect : std::get<lesson::Challenge>(exercise.task.what).suspects) {
-        if (exercise.setup.config.options.mistakes.contains(suspect))
-            answer->push_back(practice::write_suspect(suspect));
+        if (exercise.setup.config.options.mistakes.contains(suspect)) answer->push_back(write_suspect(suspect));
     }
     return std::move(*answer);
 }

@@ -7,17 +7,16 @@
 #include <string_view>
 #include <variant>
 
-#include "raft/practice/assignment.h"
+#include "app/homework/assignment/assignment.h"
 
 namespace app {
 
 // Translates moves such as "timeout A, A>B, B>A" (docs/recipes.md). If the challenge has code, the answer first marks
 // its faulty line. Returns nullopt if a move is not possible. The exercise must be a challenge.
-std::optional<practice::Answer> answer_of_script(const practice::Exercise& exercise, std::string_view script);
+std::optional<Answer> answer_of_script(const Exercise& exercise, std::string_view script);
 
 // Returns the challenge's solution from challenges/solutions.json. If the challenge hides a mistake, the answer ends by
 // naming it.
-std::variant<practice::Answer, file::Problem> load_model_answer(const std::filesystem::path& assets,
-                                                                const practice::Exercise& exercise);
+std::variant<Answer, file::Problem> load_model_answer(const std::filesystem::path& assets, const Exercise& exercise);
 
 } // namespace app

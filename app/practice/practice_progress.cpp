@@ -156,7 +156,7 @@ std::string ExamTry::answer_to(std::string_view id) const {
     return found == answers.end() ? "" : found->second;
 }
 
-Rating Work::rating_of(const practice::Exercise& exercise) const {
+Rating Work::rating_of(const Exercise& exercise) const {
     const auto* challenge = std::get_if<lesson::Challenge>(&exercise.task.what);
     if (challenge == nullptr || !finished.contains(exercise.id)) return Rating::None;
     if (ratings.contains(exercise.id)) return ratings.at(exercise.id);

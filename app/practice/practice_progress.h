@@ -8,7 +8,7 @@
 #include <string>
 
 #include "app/framework/shared_file.h"
-#include "raft/practice/assignment.h"
+#include "app/homework/assignment/assignment.h"
 
 namespace app {
 
@@ -25,14 +25,14 @@ struct Score {
 
 // A try at a task that Start again has ended.
 struct EarlierTry {
-    practice::Answer answer;
+    Answer answer;
     std::uint32_t number = 0;
     bool was_helped = false;
 };
 
 // The work of one student on one assignment.
 struct Work {
-    practice::Answers answers;
+    Answers answers;
     std::map<std::string, std::uint32_t, std::less<>> try_numbers; // by task; the number chooses the questions
     // Maps the id of a drill to the score that its card shows. Older files have scores by the id of a case instead.
     std::map<std::string, Score, std::less<>> scores;
@@ -45,13 +45,13 @@ struct Work {
     bool is_unfinished = false; // the homework has changed since its last complete hand-in
     std::map<std::string, std::vector<EarlierTry>, std::less<>> earlier_tries; // by task; the latest is last
     // The answers to versions of tasks that the current copy of the homework does not have, by "ID DIGEST".
-    practice::Answers other_versions;
+    Answers other_versions;
     // What guards homework: the salted hash of a PIN, or an empty text if nobody else uses the device. It is not set
     // until the student has been asked. Each work has its own copy, so that no merge can part answers from their guard.
     std::optional<std::string> pin_hash;
 
     // None for anything but a solved challenge.
-    Rating rating_of(const practice::Exercise& exercise) const;
+    Rating rating_of(const Exercise& exercise) const;
 };
 
 // The latest try at the practice exam.

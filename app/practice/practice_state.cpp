@@ -5,8 +5,8 @@
 namespace app {
 namespace {
 
-practice::Assignment drills_of_question_kinds() {
-    practice::Assignment drills;
+Assignment drills_of_question_kinds() {
+    Assignment drills;
     for (const std::string_view id : lesson::kQuestionKinds) {
         const auto kind = static_cast<lesson::QuestionKind>(drills.exercises.size());
         const std::vector<std::string_view> cases = practice::cases_of(kind);
@@ -18,7 +18,7 @@ practice::Assignment drills_of_question_kinds() {
 
 } // namespace
 
-PracticeState::PracticeState(const Workspace& workspace, practice::Assignment shipped)
+PracticeState::PracticeState(const Workspace& workspace, Assignment shipped)
     : progress(workspace.folders.practice_file()),
       challenges(std::make_shared<AssignmentWork>(std::move(shipped), AssignmentWork::Source::Challenges, progress,
                                                   workspace.languages)),
@@ -33,7 +33,7 @@ PracticeState& practice_state(const Workspace& workspace) {
     return workspace.shared.get<PracticeState>();
 }
 
-const practice::Assignment& shipped_challenges(const Workspace& workspace) {
+const Assignment& shipped_challenges(const Workspace& workspace) {
     return practice_state(workspace).challenges->assignment();
 }
 

@@ -15,7 +15,7 @@ inline constexpr std::string_view kChallengeKind = "challenge";
 inline constexpr std::string_view kQuestionKind = "question";
 
 struct PracticeState {
-    PracticeState(const Workspace& workspace, practice::Assignment shipped);
+    PracticeState(const Workspace& workspace, Assignment shipped);
 
     PracticeProgress progress;
     std::shared_ptr<AssignmentWork> challenges;     // the shipped ones
@@ -24,7 +24,7 @@ struct PracticeState {
 };
 
 PracticeState& practice_state(const Workspace& workspace);
-const practice::Assignment& shipped_challenges(const Workspace& workspace);
+const Assignment& shipped_challenges(const Workspace& workspace);
 
 void save_practice_progress(const Workspace& workspace);
 

@@ -401,7 +401,7 @@ std::string repair_text_in(const practice::ClusterState& state, const practice::
     return text;
 }
 
-std::string exercise_title(const practice::Exercise& exercise, std::string_view language, const Catalog& catalog) {
+std::string exercise_title(const Exercise& exercise, std::string_view language, const Catalog& catalog) {
     const auto* kind = std::get_if<lesson::QuestionKind>(&exercise.task.what);
     if (kind == nullptr || !exercise.task.title.empty())
         return lesson::strip_markup(localized_text(exercise.task.title, language));

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "raft/practice/assignment.h"
+#include "app/homework/assignment/assignment.h"
 #include "render/scene/catalog.h"
 
 namespace app {
@@ -58,8 +58,7 @@ std::string repair_text_in(const practice::ClusterState& state, const practice::
 
 // --- Questions ---
 
-std::string exercise_title(const practice::Exercise& exercise, std::string_view language,
-                           const render::Catalog& catalog);
+std::string exercise_title(const Exercise& exercise, std::string_view language, const render::Catalog& catalog);
 // "2 points".
 std::string worth_text(int points, const render::Catalog& catalog);
 

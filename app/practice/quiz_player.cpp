@@ -9,8 +9,8 @@
 
 namespace app {
 
-QuizPlayer::QuizPlayer(std::vector<practice::Quiz> quizzes, practice::Answer answer, Mode mode,
-                       const Languages& languages, std::uint64_t seed)
+QuizPlayer::QuizPlayer(std::vector<practice::Quiz> quizzes, Answer answer, Mode mode, const Languages& languages,
+                       std::uint64_t seed)
     : languages_(&languages), mode_(mode), seed_(seed), quizzes_(std::move(quizzes)) {
     for (std::string& choice : answer) {
         if (answer_.size() < count()) add_answer(std::move(choice));

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "app/framework/text/languages.h"
-#include "raft/practice/assignment.h"
+#include "app/homework/assignment/assignment.h"
 #include "render/logs/term_table.h"
 
 namespace app {
@@ -18,13 +18,13 @@ class QuizPlayer {
     };
 
     // In a drill, `quizzes` is the first round, and `seed` chooses the questions of the later ones.
-    QuizPlayer(std::vector<practice::Quiz> quizzes, practice::Answer answer, Mode mode, const Languages& languages,
+    QuizPlayer(std::vector<practice::Quiz> quizzes, Answer answer, Mode mode, const Languages& languages,
                std::uint64_t seed = 0);
 
     const practice::Quiz& quiz() const { return quizzes_[current_]; }
     std::size_t number() const { return current_ + 1; }
     std::size_t count() const { return quizzes_.size(); }
-    const practice::Answer& answer() const { return answer_; }
+    const Answer& answer() const { return answer_; }
     // Returns the answer to the current question, or nullptr.
     const std::string* given() const { return current_ < answer_.size() ? &answer_[current_] : nullptr; }
     std::size_t right_count() const;
@@ -63,7 +63,7 @@ class QuizPlayer {
     Mode mode_;
     std::uint64_t seed_;
     std::vector<practice::Quiz> quizzes_;
-    practice::Answer answer_;
+    Answer answer_;
     std::size_t round_start_ = 0; // the index of the first question of the latest round
     std::size_t current_ = 0;
     std::optional<std::size_t> revealed_; // the index of a question

@@ -6,16 +6,16 @@
 #include <charconv>
 
 #include "app/framework/user_json.h"
+#include "app/system/text_hash.h"
 #include "raft/core/join.h"
 #include "raft/file/text/typed_text.h"
-#include "raft/practice/assignment.h"
 
 namespace app {
 
 // --- Plans ---
 
 std::string first_id_of(const LecturePlan& plan) {
-    return std::string(kOwnPlanPrefix) + std::to_string(practice::hash_of_text(0, write_plan(plan)) % 100'000'000);
+    return std::string(kOwnPlanPrefix) + std::to_string(hash_of_text(0, write_plan(plan)) % 100'000'000);
 }
 
 bool PlanLibrary::has_been(const std::string& id, const std::string& version) const {

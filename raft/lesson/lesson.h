@@ -185,7 +185,7 @@ enum class SignIn : std::uint8_t { NameOrNumber, Name, Number };
 inline constexpr std::array<std::string_view, 3> kSignInNames{"name_or_number", "name", "number"};
 
 struct HomeworkSettings {
-    // At most one of these two is set. It becomes practice::Assignment::fingerprint.
+    // At most one of these two is set. It becomes app::Assignment::fingerprint.
     std::string id;
     std::string fingerprint; // pins the one that was computed for a file without an id
     // The digests of the tasks when the fingerprint was pinned, for hand-ins that have none.
@@ -204,7 +204,7 @@ struct Lesson {
     std::string topic;                 // one of kTopics, or empty
     std::int64_t order = 0;            // position among the lessons of its topic
     std::vector<Texts> misconceptions; // common mistakes that the lesson corrects, each a sentence
-    bool is_homework = false;          // of a lesson of tasks; see practice::Assignment
+    bool is_homework = false;          // of a lesson of tasks; see app::Assignment
     std::vector<Chapter> chapters;
     bool has_symbols = false; // the nodes, entries and terms that its texts name are drawn as small pictures
     HomeworkSettings homework = {};

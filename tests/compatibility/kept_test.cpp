@@ -61,7 +61,7 @@ TEST(Stored, places_in_lessons_are_still_known) {
 }
 
 TEST(Stored, drafts_of_assignments_still_open) {
-    const practice::Assignment no_challenges;
+    const app::Assignment no_challenges;
     for (const fs::path& path : all_kept("teaching")) {
         const app::TeachingFile file(path);
         ASSERT_FALSE(file.drafts.empty());

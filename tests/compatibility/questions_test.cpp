@@ -32,12 +32,11 @@ std::string situation_of(const practice::Quiz& quiz) {
 
 std::string questions_in(const std::filesystem::path& file) {
     const lesson::Lesson lesson = std::get<app::LoadedLesson>(app::load_lesson(file.string())).lesson;
-    const auto assignment =
-        std::get<practice::Assignment>(app::assignment_of(lesson, tests::source_folder() / "assets"));
+    const auto assignment = std::get<app::Assignment>(app::load_assignment(lesson, tests::source_folder() / "assets"));
     std::string text;
     for (const char* student : {"1", "2", "3"}) {
-        for (const practice::Exercise& exercise : assignment.exercises) {
-            for (const practice::Quiz& quiz : practice::quizzes_of(assignment, exercise, student))
+        for (const app::Exercise& exercise : assignment.exercises) {
+            for (const practice::Quiz& quiz : app::quizzes_of(assignment, exercise, student))
                 text += fmt::format("{} {} {}: {}: {}\n", student, exercise.id, quiz.case_id, situation_of(quiz),
                                     quiz.correct);
         }

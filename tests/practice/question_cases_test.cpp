@@ -8,8 +8,6 @@
 #include <set>
 
 #include "raft/history/run.h"
-#include "raft/lesson/lesson_json.h"
-#include "raft/practice/assignment.h"
 
 namespace practice {
 namespace {
@@ -25,16 +23,6 @@ void for_each_quiz(QuestionKind kind, std::uint64_t seeds, const auto& check) {
     }
 }
 
-std::variant<Assignment, file::Problem> homework_with(const std::string& task) {
-    const auto lesson = lesson::read_lesson(
-        R"({"raftarium": 1, "languages": ["en"], "homework": true, "title": {"en": "T"}, "chapters": [)"
-        R"({"id": "c", "title": {"en": "C"}, "world": {}, "beats": [{"id": "q", "task": )" +
-            task + "}]}]}",
-        {});
-    if (const auto* problem = std::get_if<file::Problem>(&lesson)) return *problem;
-    return assignment_of(std::get<lesson::Lesson>(lesson), {});
-}
-
 // This holds for each case, and therefore for any mixture of them.
 TEST(QuestionCases, no_constant_answer_scores_above_30_percent_or_55_for_yes_and_no) {
     constexpr int kSeeds = 20;
@@ -45,20 +33,6 @@ TEST(QuestionCases, no_constant_answer_scores_above_30_percent_or_55_for_yes_and
             EXPECT_LE(100 * count / kSeeds, quiz.choices.front() == "yes" ? 55 : 30) << quiz.correct;
             EXPECT_TRUE(quiz.kind == Quiz::Kind::Electable || std::ranges::count(quiz.choices, quiz.correct) == 1);
         });
-    }
-}
-
-// The seeds above are consecutive, while those of a class are hashes of names.
-TEST(QuestionCases, a_class_gets_balanced_answers_too) {
-    constexpr int kStudents = 400;
-    for (const auto& [task, max_percent] : {std::pair{R"({"question": "repair", "cases": ["short-log"]})", 30},
-                                            {R"({"question": "reply", "cases": ["vote-term"]})", 55}}) {
-        const auto assignment = std::get<Assignment>(homework_with(task));
-        std::map<std::string, int> counts;
-        for (int student = 0; student < kStudents; ++student)
-            ++counts[quizzes_of(assignment, assignment.exercises[0], std::to_string(student)).at(0).correct];
-        for (const auto& [answer, count] : counts)
-            EXPECT_LE(100 * count, max_percent * kStudents) << answer;
     }
 }
 
@@ -107,26 +81,6 @@ TEST(QuestionCases, a_leader_backs_up_by_one_entry_and_sends_the_rest_as_in_figu
         EXPECT_EQ(quiz.retry->prev_log_index + 2, quiz.node.next_index[quiz.message.from]);
         EXPECT_EQ(quiz.retry->prev_log_index + quiz.retry->entries.size(), quiz.node.log.last_index());
     });
-}
-
-TEST(QuestionCases, the_task_chooses_the_case_and_the_student_the_numbers) {
-    const auto assignment = std::get<Assignment>(homework_with(R"({"question": "safe", "cases": ["figure-8"]})"));
-    std::set<std::string> variants;
-    for (const char* student : {"1", "2", "3"}) {
-        const Quiz quiz = quizzes_of(assignment, assignment.exercises[0], student).at(0);
-        EXPECT_EQ(quiz.case_id, "figure-8");
-        EXPECT_EQ(quizzes_of(assignment, assignment.exercises[0], student, 1).at(0).logs, quiz.logs);
-        variants.insert(write_logs(quiz.logs));
-    }
-    EXPECT_EQ(variants.size(), 3U);
-    EXPECT_NE(assignment.fingerprint, std::get<Assignment>(homework_with(R"({"question": "safe"})")).fingerprint);
-}
-
-TEST(QuestionCases, a_file_must_name_cases_of_its_kind) {
-    const auto problem = std::get<file::Problem>(homework_with(R"({"question": "safe", "cases": ["election"]})"));
-    EXPECT_EQ(problem.location, "step 1 'q': task.cases[0]");
-    EXPECT_EQ(problem.message, R"(is "election", expected one of on-majority, with-conflicts, figure-8)");
-    EXPECT_TRUE(std::holds_alternative<file::Problem>(homework_with(R"({"question": "safe", "cases": []})")));
 }
 
 } // namespace

@@ -36,7 +36,8 @@ BASE = ["app/system", "app/framework", "app/play"]
 APP = {
     **{folder: BASE[:position] for position, folder in enumerate(BASE)},
     "app/lab": BASE,
-    "app/practice": BASE,
+    "app/homework/assignment": ["app/system"],
+    "app/practice": [*BASE, "app/homework/assignment"],
     "app/homework": [*BASE, "app/practice"],
     "app/teach": BASE,
     "app/pages": BASE,
@@ -82,7 +83,7 @@ LIBRARIES = {
     "emscripten.h": ["app/platform/web"],
     "emscripten": ["app/platform/web"],
     "GLES3": ["app/platform"],
-    "nlohmann": ["raft/file", "raft/practice", "app"],
+    "nlohmann": ["raft/file", "app"],
     "CLI": ["app"],
     "fmt": ["app"],
 }

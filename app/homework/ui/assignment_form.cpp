@@ -84,7 +84,7 @@ class AssignmentForm {
     }
 
     void draw_tasks() {
-        const int total_points = practice::max_points(assignment_) / 100; // it returns hundredths
+        const int total_points = max_points(assignment_) / 100; // it returns hundredths
         section_heading(style_, style_.text("practice.tasks"), worth_text(total_points, style_.catalog));
         std::optional<std::size_t> removed;
         for (std::size_t index = 0; index < assignment_.exercises.size(); ++index) {
@@ -146,7 +146,7 @@ class AssignmentForm {
 
     // Returns false if the task should be removed.
     bool draw_task(std::size_t index) {
-        const practice::Exercise& exercise = assignment_.exercises[index];
+        const Exercise& exercise = assignment_.exercises[index];
         const float points_width =
             std::round(text_width(worth_text(lesson::kMaxPoints, style_.catalog)) + style_.em / 2);
         constexpr float kButtonCount = 5; // fewer points, more points, up, down, remove
@@ -213,7 +213,7 @@ class AssignmentForm {
     const PageContext& context_;
     const Style& style_;
     const AssignmentEditor& editor_;
-    const practice::Assignment& assignment_; // before this frame's change
+    const Assignment& assignment_; // before this frame's change
     AssignmentDraft draft_;
 };
 

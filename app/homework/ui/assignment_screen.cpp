@@ -6,6 +6,7 @@
 
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
+#include "app/homework/assignment/student_names.h"
 #include "app/homework/review.h"
 #include "app/homework/teaching.h"
 #include "app/play/lesson/lesson_actions.h"
@@ -14,7 +15,6 @@
 #include "app/practice/ui/task_screen.h"
 #include "raft/core/join.h"
 #include "raft/file/text/typed_text.h"
-#include "raft/practice/student_names.h"
 
 namespace app {
 namespace {
@@ -28,8 +28,8 @@ struct ResolveConflicts : ScreenAction {
 
 // Says how far the student is, and what the task is worth if the tasks differ in that.
 std::string task_remark(const Style& style, const AssignmentWork& work, std::size_t task) {
-    const practice::Assignment& assignment = work.assignment();
-    const practice::Exercise& exercise = assignment.exercises[task];
+    const Assignment& assignment = work.assignment();
+    const Exercise& exercise = assignment.exercises[task];
     std::vector<std::string> parts;
     if (!work.stored().finished.contains(exercise.id)) {
         if (!work.stored_answer(task).empty()) parts.emplace_back(style.text("practice.begun"));
@@ -38,7 +38,7 @@ std::string task_remark(const Style& style, const AssignmentWork& work, std::siz
     } else if (!work.is_challenge(task) && assignment.is_homework) {
         parts.emplace_back(style.text("practice.answered"));
     }
-    const auto is_weighted = [](const practice::Exercise& other) { return other.points != 1; };
+    const auto is_weighted = [](const Exercise& other) { return other.points != 1; };
     if (assignment.is_homework && std::ranges::any_of(assignment.exercises, is_weighted))
         parts.push_back(worth_text(exercise.points, style.catalog));
     return raft::join(parts, " · ");
@@ -78,13 +78,13 @@ void conflict_question(const PageContext& context, std::size_t count) {
 
 } // namespace
 
-Action save_student_page(const Workspace& workspace, const practice::Assignment& assignment) {
+Action save_student_page(const Workspace& workspace, const Assignment& assignment) {
     const UndoableEditor* editor = workspace.shared.get<Teaching>().find_editor(assignment.fingerprint);
     if (editor != nullptr && !editor->current().is_saved()) return ShowNotice{{.key = "teacher.save_first"}};
     return OfferWebPage{student_page(assignment, workspace.settings.language)};
 }
 
-Action open_as_student(const Workspace& workspace, practice::Assignment assignment) {
+Action open_as_student(const Workspace& workspace, Assignment assignment) {
     const bool is_single_task = !assignment.is_homework && assignment.exercises.size() == 1;
     const std::shared_ptr<AssignmentWork> work = workspace.shared.get<StudentHomework>().open(std::move(assignment));
     save_practice_progress(workspace);
@@ -159,9 +159,9 @@ void AssignmentScreen::sign_in(const SignInStudent& student, Actions& consequenc
     save_practice_progress(workspace());
 }
 
-void AssignmentScreen::resume_from(const practice::HandIn& hand_in, Actions& consequences) {
+void AssignmentScreen::resume_from(const HandIn& hand_in, Actions& consequences) {
     consequences.emplace_back(ShowDialog{Dialog::None});
-    if (practice::name_key(hand_in.student) == practice::name_key(work_->student())) {
+    if (name_key(hand_in.student) == name_key(work_->student())) {
         sign_in({{}, hand_in.student, work_->stored().pin_hash.value_or(""), hand_in}, consequences);
     } else {
         work_->sign_out();
@@ -215,7 +215,7 @@ void AssignmentScreen::draw_page(const PageContext& context) {
 
 void AssignmentScreen::draw_contents(const PageContext& context) {
     const Style& style = context.style;
-    const practice::Assignment& assignment = work_->assignment();
+    const Assignment& assignment = work_->assignment();
     title_text(style, lesson::strip_markup(context.text(assignment.title)));
     const std::string instructions = context.text(assignment.instructions);
     for (const std::string_view line : file::split_at(instructions, '\n'))

@@ -10,7 +10,7 @@ namespace app {
 
 // Begins to sign in with the name of a hand-in for the screen's assignment, and then takes its answers.
 struct ResumeFromHandIn : ScreenAction {
-    practice::HandIn hand_in;
+    HandIn hand_in;
 };
 
 class AssignmentScreen final : public PageScreen, public HasOwnCommands {
@@ -35,7 +35,7 @@ class AssignmentScreen final : public PageScreen, public HasOwnCommands {
     enum class Destination : std::uint8_t { File, Clipboard };
     struct Conflicts {
         std::string key; // of the work that they are about
-        practice::Answers answers;
+        Answers answers;
     };
     struct HandInAnswers : ScreenAction {
         Destination destination{};
@@ -45,7 +45,7 @@ class AssignmentScreen final : public PageScreen, public HasOwnCommands {
     bool handle(const Action& action, Actions& consequences) override;
     void forget_student();
     void sign_in(const SignInStudent& student, Actions& consequences);
-    void resume_from(const practice::HandIn& hand_in, Actions& consequences);
+    void resume_from(const HandIn& hand_in, Actions& consequences);
     void sign_out(bool removes_answers, Actions& consequences);
     bool shows_form() const {
         return work_->assignment().is_homework && (work_->needs_student() || form_.is_in_progress());
@@ -70,9 +70,9 @@ class AssignmentScreen final : public PageScreen, public HasOwnCommands {
 };
 
 // Returns the action that opens an assignment as a student sees it. A single task that is not homework opens directly.
-Action open_as_student(const Workspace& workspace, practice::Assignment assignment);
+Action open_as_student(const Workspace& workspace, Assignment assignment);
 
 // Returns the action that saves the students' web page, unless the teacher's copy is in an editor and not saved yet.
-Action save_student_page(const Workspace& workspace, const practice::Assignment& assignment);
+Action save_student_page(const Workspace& workspace, const Assignment& assignment);
 
 } // namespace app

@@ -41,8 +41,7 @@ bool EditorScreen::handle(const Action& action, Actions& consequences) {
         consequences.emplace_back(ShareText{student_copy(editor().assignment())});
     } else if (action.is<TryAssignment>()) {
         LoadedAssignment copy = read_assignment(student_copy(editor().assignment()), shipped_challenges(workspace()));
-        const auto trial =
-            workspace().shared.get<StudentHomework>().open_trial(std::get<practice::Assignment>(std::move(copy)));
+        const auto trial = workspace().shared.get<StudentHomework>().open_trial(std::get<Assignment>(std::move(copy)));
         consequences.emplace_back(PushScreen{std::make_shared<AssignmentScreen>(workspace(), trial)});
     } else if (action.is<ShowMarksOfAssignment>()) {
         MarkingJob& job = teaching_.choose_job(editor().assignment());
@@ -74,7 +73,7 @@ bool EditorScreen::change_assignment(const Action& action) {
 
 // A file of challenges adds its tasks to this assignment. Another assignment gets a screen of its own.
 void EditorScreen::open_file(const OpenAssignment& open, Actions& consequences) {
-    const practice::Assignment& opened = open.assignment;
+    const Assignment& opened = open.assignment;
     consequences.emplace_back(ShowDialog{Dialog::None});
     if (opened.settings.is_for_students) {
         consequences.emplace_back(ShowNotice{{.is_error = true, .key = "marks.students_copy"}});

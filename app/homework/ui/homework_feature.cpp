@@ -48,17 +48,17 @@ std::string reminder_text(const Workspace& workspace, std::string_view key, std:
 // A page that was saved for an assignment always leads to it, even after it has been handed in.
 std::vector<Reminder> student_reminders(const Workspace& workspace) {
     const auto& homework = workspace.shared.get<StudentHomework>();
-    const auto text = [&](std::string_view key, const practice::Assignment& assignment) {
+    const auto text = [&](std::string_view key, const Assignment& assignment) {
         return reminder_text(workspace, key, assignment.title.in(workspace.settings.language));
     };
     std::vector<Reminder> reminders;
-    if (const practice::Assignment* dismissed = homework.dismissed())
+    if (const Assignment* dismissed = homework.dismissed())
         reminders.push_back({"dismissed", text("practice.undo_dismiss", *dismissed), Undo{}});
-    const practice::Assignment* carried = homework.carried();
+    const Assignment* carried = homework.carried();
     if (carried != nullptr)
         reminders.push_back({"carried", text("practice.open_carried", *carried), OpenCarriedAssignment{}});
     int number = 0;
-    for (const practice::Assignment* assignment : homework.unfinished()) {
+    for (const Assignment* assignment : homework.unfinished()) {
         if (carried != nullptr && assignment->fingerprint == carried->fingerprint) continue;
         reminders.push_back({.id = "homework" + std::to_string(number++),
                              .text = text("practice.continue", *assignment),
@@ -98,7 +98,7 @@ std::vector<Reminder> homework_reminders(const Workspace& workspace, std::string
 
 // Returns the action that opens a teacher's copy in the editor, and any other assignment as a student sees it.
 Action route_assignment(const Workspace& workspace, const OpenAssignment& open) {
-    const practice::Assignment& assignment = open.assignment;
+    const Assignment& assignment = open.assignment;
     const bool is_teacher_copy = assignment.is_homework && !assignment.settings.is_for_students;
     if (!is_teacher_copy) return open_as_student(workspace, assignment);
     auto& teaching = workspace.shared.get<Teaching>();
@@ -116,14 +116,14 @@ Action route_assignment(const Workspace& workspace, const OpenAssignment& open) 
 // Returns the actions that resume homework from the user's own hand-in, or no actions for someone else's.
 // A hand-in counts as the user's own while the user is doing its homework. Elsewhere it does only if there is a sign of
 // that student, and the teacher's copy is not open.
-Actions resume_own_hand_in(const Workspace& workspace, const Screen* top, const practice::HandIn& hand_in) {
+Actions resume_own_hand_in(const Workspace& workspace, const Screen* top, const HandIn& hand_in) {
     const ResumeFromHandIn resume{{}, hand_in};
     const auto* assignment_screen = dynamic_cast<const AssignmentScreen*>(top);
     if (assignment_screen != nullptr && assignment_screen->work().assignment().fingerprint == hand_in.fingerprint)
         return {resume};
 
     const auto& homework = workspace.shared.get<StudentHomework>();
-    const practice::Assignment* assignment = homework.find(hand_in.fingerprint);
+    const Assignment* assignment = homework.find(hand_in.fingerprint);
     const auto* task = dynamic_cast<const TaskScreen*>(top);
     const bool is_doing_homework = task != nullptr && task->assignment().fingerprint == hand_in.fingerprint;
     const bool has_teacher_copy = workspace.shared.get<Teaching>().find_job(hand_in.fingerprint) != nullptr;

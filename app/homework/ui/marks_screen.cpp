@@ -40,7 +40,7 @@ void checklist_line(const Style& style, CheckMark mark, std::string_view text) {
 void draw_hand_ins_input(const Style& style, const Marking& marking) {
     // The table leaves out second copies, such as the online texts that the worksheet repeats.
     const auto count =
-        std::ranges::count_if(marking.rows().empty() ? marking.received() : marking.rows(), &MarkRow::has_hand_in);
+        std::ranges::count_if(marking.rows().empty() ? marking.received() : marking.rows(), &HandInRow::has_hand_in);
     if (count > 0) {
         checklist_line(style, CheckMark::Done, style.catalog.fill("marks.files", {{"count", std::to_string(count)}}));
         if (marking.results().is_anonymous) checklist_line(style, CheckMark::Done, style.text("marks.anonymous"));
@@ -161,7 +161,7 @@ bool MarksScreen::handle(const Action& action, Actions& consequences) {
     } else if (const auto* review = action.get_if<ReviewWork>()) {
         consequences.emplace_back(PushScreen{std::make_shared<ReviewScreen>(workspace(), job_, *review)});
     } else if (action.is<EditMarkedAssignment>()) {
-        const practice::Assignment assignment = *marking().assignment();
+        const Assignment assignment = *marking().assignment();
         UndoableEditor* editor = teaching_.find_editor(assignment.fingerprint);
         if (editor == nullptr) editor = &teaching_.open_in_editor(assignment);
         consequences.emplace_back(PushScreen{std::make_shared<EditorScreen>(workspace(), *editor)});
@@ -225,7 +225,7 @@ bool MarksScreen::take_paths(const std::vector<std::string>& paths, Actions& con
     return true;
 }
 
-void MarksScreen::take_assignment(const practice::Assignment& opened, Actions& consequences) {
+void MarksScreen::take_assignment(const Assignment& opened, Actions& consequences) {
     if (!opened.settings.is_for_students) {
         // An assignment that has nothing to do with these marks gets a screen of its own.
         const bool is_for_this_screen = marking().assignment() == nullptr || job_.is_for(opened.fingerprint) ||
@@ -266,7 +266,7 @@ void MarksScreen::draw_page(const PageContext& context) {
 
 void MarksScreen::draw_assignment_input(const PageContext& context) const {
     const Style& style = context.style;
-    const practice::Assignment* assignment = marking().assignment();
+    const Assignment* assignment = marking().assignment();
     if (assignment == nullptr) {
         const bool may_be_student = marking().received().size() == 1;
         checklist_line(style, CheckMark::Open,

@@ -27,7 +27,7 @@ class MarksScreen final : public PageScreen, public Animated {
     bool handle(const Action& action, Actions& consequences) override;
     bool take_files(const Action& action, Actions& consequences);
     bool take_paths(const std::vector<std::string>& paths, Actions& consequences);
-    void take_assignment(const practice::Assignment& opened, Actions& consequences);
+    void take_assignment(const Assignment& opened, Actions& consequences);
     OfferTextFile offer(std::string_view ending, std::string text, bool is_for_moodle);
 
     void draw_assignment_input(const PageContext& context) const;

@@ -8,11 +8,11 @@
 
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
+#include "app/homework/assignment/student_names.h"
 #include "app/homework/review.h"
 #include "app/practice/practice_text.h"
 #include "app/practice/ui/quiz_widgets.h"
 #include "raft/core/join.h"
-#include "raft/practice/student_names.h"
 
 namespace app {
 namespace {
@@ -20,14 +20,14 @@ namespace {
 constexpr std::size_t kMaxTaskColumns = 60; // the saved files have all tasks
 constexpr int kColumnsBeforeTasks = 3;      // the student, the total and the note
 
-std::size_t first_task_not_right(const MarkRow& row) {
+std::size_t first_task_not_right(const HandInRow& row) {
     for (std::size_t task = 0; task < row.tasks.size(); ++task) {
         if (row.tasks[task].outcome != TaskOutcome::Right) return task;
     }
     return 0;
 }
 
-std::string mark_cell_text(const practice::Exercise& exercise, const practice::TaskMark& mark) {
+std::string mark_cell_text(const Exercise& exercise, const TaskMark& mark) {
     if (exercise.points == 0) return "·";
     if (mark.outcome == TaskOutcome::Unanswered) return "–";
     if (mark.outcome == TaskOutcome::Changed) return "?";
@@ -89,14 +89,14 @@ class MarksTables {
             draw_task(task, marking_.results().tasks[task]);
     }
 
-    std::string commonest_mistake_text(const practice::TaskSummary& summary) const {
+    std::string commonest_mistake_text(const TaskSummary& summary) const {
         if (summary.commonest_rows.empty()) return {};
         return style_.catalog.fill("marks.commonest", {{"answer", wrong_answer_text(summary.commonest, style_.catalog)},
                                                        {"count", std::to_string(summary.commonest_rows.size())}});
     }
 
     // Draws a segment for each outcome, whose width is its share of the `total`.
-    void draw_outcome_bar(const practice::TaskSummary& summary, std::size_t total, render::Rect bar) const {
+    void draw_outcome_bar(const TaskSummary& summary, std::size_t total, render::Rect bar) const {
         std::vector<std::string> counts;
         float left = bar.x;
         for (std::size_t i = 0; i < summary.outcomes.size(); ++i) {
@@ -115,7 +115,7 @@ class MarksTables {
     }
 
     // Draws the title, the bar and the commonest wrong answer. A click shows a student who gave that answer.
-    void draw_task(std::size_t task, const practice::TaskSummary& summary) const {
+    void draw_task(std::size_t task, const TaskSummary& summary) const {
         const std::string mistake = commonest_mistake_text(summary);
         const ImVec2 corner = ImGui::GetCursorScreenPos();
         const float width = ImGui::GetContentRegionAvail().x;
@@ -147,14 +147,14 @@ class MarksTables {
 
     std::vector<std::size_t> listed_rows() const {
         std::vector<std::size_t> listed = marking_.results().attention_first;
-        const std::string wanted = practice::folded_name(state_.searched_student);
+        const std::string wanted = folded_name(state_.searched_student);
         if (wanted.empty()) return listed;
         std::erase_if(listed, [&](std::size_t index) {
-            const MarkRow& row = marking_.rows()[index];
+            const HandInRow& row = marking_.rows()[index];
             const auto& [platform, id, name, number, email] = row.account;
             const std::string searchable =
                 row.is_anonymous ? id : row.hand_in.student + '/' + name + '/' + id + '/' + number + '/' + email;
-            return practice::folded_name(searchable).find(wanted) == std::string::npos;
+            return folded_name(searchable).find(wanted) == std::string::npos;
         });
         return listed;
     }
@@ -190,7 +190,7 @@ class MarksTables {
 
     void draw_header(std::size_t tasks, float width) const {
         const std::string total =
-            style_.catalog.fill("marks.total_of", {{"count", points_text(practice::max_points(assignment_))}});
+            style_.catalog.fill("marks.total_of", {{"count", points_text(max_points(assignment_))}});
         const float task_width = std::max(std::round(text_width("0.00") + style_.em * 0.7F), style_.touch_size);
         const float total_width = std::round(text_width(total) + style_.em);
         const float rest = width - total_width - static_cast<float>(tasks) * (task_width + 2) - style_.em * 2;
@@ -238,7 +238,7 @@ class MarksTables {
 
     void draw_row(std::size_t index, std::size_t tasks) const {
         const render::Theme& theme = style_.theme;
-        const MarkRow& row = marking_.rows()[index];
+        const HandInRow& row = marking_.rows()[index];
         const ReviewWork first_loss{{}, index, first_task_not_right(row)};
         const std::optional<int> total = total_points(assignment_, row);
         ImGui::TableNextRow();
@@ -249,7 +249,7 @@ class MarksTables {
                   row.needs_attention() ? theme.trouble_text : theme.muted_text);
         if (row.needs_attention()) item_tooltip(style_, note_text(row, style_.catalog));
         for (std::size_t task = 0; task < std::min(tasks, row.tasks.size()); ++task) {
-            const practice::Exercise& exercise = assignment_.exercises[task];
+            const Exercise& exercise = assignment_.exercises[task];
             const TaskOutcome outcome = row.tasks[task].outcome;
             const bool counts = exercise.points > 0;
             draw_cell(std::to_string(task), {{}, index, task}, mark_cell_text(exercise, row.tasks[task]),
@@ -262,7 +262,7 @@ class MarksTables {
     const PageContext& context_;
     const Style& style_;
     const Marking& marking_;
-    const practice::Assignment& assignment_;
+    const Assignment& assignment_;
     MarksTablesState& state_;
 };
 

@@ -127,8 +127,8 @@ void NewChallengeScreen::tick(const Style& /*style*/, double /*seconds*/) {
     if (is_searching()) maker_.continue_search();
 }
 
-practice::Assignment NewChallengeScreen::as_assignment() const {
-    return std::get<practice::Assignment>(read_assignment(maker_.lesson_text(), shipped_challenges(workspace())));
+Assignment NewChallengeScreen::as_assignment() const {
+    return std::get<Assignment>(read_assignment(maker_.lesson_text(), shipped_challenges(workspace())));
 }
 
 bool NewChallengeScreen::handle(const Action& action, Actions& consequences) {

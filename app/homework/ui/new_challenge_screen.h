@@ -35,7 +35,7 @@ class NewChallengeScreen final : public PageScreen, public Animated, public HasO
     void draw_page(const PageContext& context) override;
     bool handle(const Action& action, Actions& consequences) override;
     bool is_searching() const { return maker_.status() == ChallengeMaker::Status::Searching; }
-    practice::Assignment as_assignment() const;
+    Assignment as_assignment() const;
     void note_saved();
     void store_draft() const;
 

@@ -34,7 +34,7 @@ const char* outcome_symbol(TaskOutcome outcome) {
 } // namespace
 
 std::string spoken_mark(const Marking& marking, std::size_t row, const render::Catalog& catalog) {
-    const MarkRow& mark = marking.rows()[row];
+    const HandInRow& mark = marking.rows()[row];
     std::string text = row_title(mark) + ": ";
     if (const std::optional<int> total = total_points(*marking.assignment(), mark)) text += points_text(*total) + ". ";
     return text + note_text(mark, catalog);
@@ -69,14 +69,14 @@ std::size_t ReviewScreen::student_index() const {
 
 // Returns whether this hand-in could count, and another one of the same student has points.
 bool ReviewScreen::has_rival_hand_in() const {
-    if (row().tasks.empty() && row().status != MarkStatus::Superseded) return false;
-    return std::ranges::any_of(job_.marking().rows(), [&](const MarkRow& other) {
+    if (row().tasks.empty() && row().status != HandInStatus::Superseded) return false;
+    return std::ranges::any_of(job_.marking().rows(), [&](const HandInRow& other) {
         return &other != &row() && !other.tasks.empty() && other.identity() == student_;
     });
 }
 
 void ReviewScreen::review_current_task() {
-    const practice::Answer earlier_moves = run_ ? run_->answer() : practice::Answer();
+    const Answer earlier_moves = run_ ? run_->answer() : Answer();
     reviews_.clear();
     run_.reset();
     if (!row().tasks.empty()) {
@@ -84,7 +84,7 @@ void ReviewScreen::review_current_task() {
             reviews_[language.code] = review_task(assignment(), row(), task_, language);
     }
     if (review() != nullptr && !review()->moves.empty()) {
-        const practice::Exercise& exercise = assignment().exercises[task_];
+        const Exercise& exercise = assignment().exercises[task_];
         ChallengePlayer player(exercise, row().answer_to(exercise), /*is_homework=*/true, workspace().languages);
         if (!player.is_reading_code()) run_ = std::move(player);
     }
@@ -152,7 +152,7 @@ void ReviewScreen::draw_student(const PageContext& context) const {
     const SymbolScope plain(style, 0); // a letter in a name is not a node
     title_text(style, row_title(row()));
     if (const std::optional<int> total = total_points(assignment(), row()))
-        text_wrapped(score_text(*total, practice::max_points(assignment()), style.catalog), style.theme.text);
+        text_wrapped(score_text(*total, max_points(assignment()), style.catalog), style.theme.text);
     {
         const TextStyle text_style(style, kSmall);
         if (!row().file.empty() && !row().student().empty()) text_wrapped(row().place(), style.theme.muted_text);
@@ -198,7 +198,7 @@ void ReviewScreen::draw_save_button(const PageContext& context) const {
 }
 
 void ReviewScreen::draw_run(const PageContext& context) {
-    const practice::Exercise& exercise = assignment().exercises[task_];
+    const Exercise& exercise = assignment().exercises[task_];
     const ChallengeView view(context, *run_, playback_, node_positions_);
     const Caption caption = playback_.turn() == 0 ? Caption{context.text(exercise.text)} : view.replay_caption();
     const auto panel = [&] {

@@ -28,8 +28,8 @@ class ReviewScreen final : public PageScreen, public Animated {
   private:
     void draw_page(const PageContext& context) override;
     bool handle(const Action& action, Actions& consequences) override;
-    const practice::Assignment& assignment() const { return *job_.marking().assignment(); }
-    const MarkRow& row() const { return job_.marking().rows()[row_]; }
+    const Assignment& assignment() const { return *job_.marking().assignment(); }
+    const HandInRow& row() const { return job_.marking().rows()[row_]; }
     const TaskReview* review() const;
     std::size_t student_index() const;
     bool has_rival_hand_in() const;
@@ -44,7 +44,7 @@ class ReviewScreen final : public PageScreen, public Animated {
     MarkingJob& job_;
     std::size_t row_;
     std::size_t task_;
-    std::string student_;                       // see MarkRow::identity()
+    std::string student_;                       // see HandInRow::identity()
     bool is_chosen_ = false;                    // see Marking::is_chosen()
     std::map<std::string, TaskReview> reviews_; // by language; empty if the row has no points
     std::optional<ChallengePlayer> run_;

@@ -8,15 +8,15 @@
 
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
-#include "raft/practice/student_names.h"
+#include "app/homework/assignment/student_names.h"
 
 namespace app {
 namespace {
 
 // Returns the catalog key of what is wrong with the typed name, or nullptr.
 const char* name_problem(const std::string& name, lesson::SignIn kind) {
-    if (name.size() > practice::kMaxNameBytes) return "practice.name_too_long";
-    const std::string plain = practice::normalized_student(name);
+    if (name.size() > kMaxNameBytes) return "practice.name_too_long";
+    const std::string plain = normalized_student(name);
     const bool lacks_digit = !plain.empty() && plain.find_first_of("0123456789") == std::string::npos;
     return kind == lesson::SignIn::Number && lacks_digit ? "practice.not_a_number" : nullptr;
 }
@@ -65,9 +65,8 @@ void SignInForm::reset() {
     hand_in_.reset();
 }
 
-void SignInForm::begin_with(const practice::HandIn& hand_in, const PracticeProgress& progress, Actions& actions) {
-    const bool has_forgotten_pin =
-        step_ == Step::ForgottenPin && practice::name_key(name_) == practice::name_key(hand_in.student);
+void SignInForm::begin_with(const HandIn& hand_in, const PracticeProgress& progress, Actions& actions) {
+    const bool has_forgotten_pin = step_ == Step::ForgottenPin && name_key(name_) == name_key(hand_in.student);
     name_ = hand_in.student;
     hand_in_ = hand_in;
     if (has_forgotten_pin) {
@@ -152,7 +151,7 @@ void SignInForm::draw_name(const PageContext& context, const AssignmentWork& wor
     } else {
         explanation(style, "practice.name_first", style.theme.text);
     }
-    const bool is_valid = problem == nullptr && !practice::normalized_student(name_).empty();
+    const bool is_valid = problem == nullptr && !normalized_student(name_).empty();
     const bool is_pressed =
         page_button(context, {.key = "practice.begin", .is_enabled = is_valid, .is_primary = true, .begins_row = true});
     if (is_pressed || (is_entered && is_valid)) check_name(work.progress(), context.actions);

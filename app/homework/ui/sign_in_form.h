@@ -3,15 +3,15 @@
 
 #include "app/framework/ui/page_screen.h"
 #include "app/homework/answer_guard.h"
-#include "raft/practice/hand_in.h"
+#include "app/homework/assignment/hand_in.h"
 
 namespace app {
 
 // The student has typed a name, and its PIN if it has one.
 struct SignInStudent : ScreenAction {
     std::string name;
-    std::string pin_hash;                    // see Work::pin_hash
-    std::optional<practice::HandIn> hand_in; // the student continues from it
+    std::string pin_hash;          // see Work::pin_hash
+    std::optional<HandIn> hand_in; // the student continues from it
 };
 
 class SignInForm {
@@ -21,7 +21,7 @@ class SignInForm {
     // Returns whether it is past the name.
     bool is_in_progress() const { return step_ != Step::Name; }
     // Takes the name from the hand-in. Anybody can make a hand-in with any name, so it does not replace a PIN.
-    void begin_with(const practice::HandIn& hand_in, const PracticeProgress& progress, Actions& actions);
+    void begin_with(const HandIn& hand_in, const PracticeProgress& progress, Actions& actions);
     // Asks a student who has no PIN for one.
     void begin_choosing_pin(const std::string& name);
 
@@ -45,7 +45,7 @@ class SignInForm {
 
     Step step_ = Step::Name;
     std::string name_;
-    std::optional<practice::HandIn> hand_in_;
+    std::optional<HandIn> hand_in_;
     std::string pin_;
     std::string repeated_pin_;
     const char* pin_problem_ = nullptr; // a catalog key

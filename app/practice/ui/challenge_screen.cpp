@@ -62,10 +62,10 @@ void draw_suspects(const PageContext& context, const ChallengePlayer& player) {
     section_heading(style, style.text("practice.name_mistake"));
     const std::vector<raft::Mistake>& suspects = player.attempt().challenge().suspects;
     if (const auto choice = context.keys.choice; choice && *choice < suspects.size())
-        context.actions.emplace_back(GiveAnswer{{}, practice::write_suspect(suspects[*choice])});
+        context.actions.emplace_back(GiveAnswer{{}, write_suspect(suspects[*choice])});
     for (const raft::Mistake suspect : suspects) {
         const bool is_named = player.suspect() == suspect;
-        const std::string answer = practice::write_suspect(suspect);
+        const std::string answer = write_suspect(suspect);
         if (list_row(
                 style,
                 {.id = answer, .text = capitalized(flaw_name(suspect, style.catalog)), .is_highlighted = is_named}))

@@ -13,7 +13,7 @@ class ChallengeScreen final : public TaskScreen, public Animated, public HasLect
     ChallengeScreen(const Workspace& workspace, const std::shared_ptr<AssignmentWork>& work, std::size_t task)
         : TaskScreen(workspace, work, task), player_(work->resume_challenge(task)) {}
     // Shows a shipped challenge in a lecture, without the stored work. The clicker steps through `model_answer`.
-    ChallengeScreen(const Workspace& workspace, std::size_t shipped_task, practice::Answer model_answer)
+    ChallengeScreen(const Workspace& workspace, std::size_t shipped_task, Answer model_answer)
         : TaskScreen(workspace, practice_state(workspace).challenges, shipped_task),
           player_(exercise(), {}, /*is_homework=*/false, workspace.languages),
           model_answer_(std::move(model_answer)) {}
@@ -51,7 +51,7 @@ class ChallengeScreen final : public TaskScreen, public Animated, public HasLect
     void draw_buttons(const PageContext& context, const ChallengeView& view) const;
 
     ChallengePlayer player_;
-    practice::Answer model_answer_; // empty outside a lecture
+    Answer model_answer_; // empty outside a lecture
     ChallengePlayback playback_;
     MoveListState move_list_;
     render::LayoutCache node_positions_;

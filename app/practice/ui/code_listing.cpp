@@ -40,7 +40,7 @@ void draw_code_line(const PageContext& context, const ChallengePlayer& player, s
     const float text_height = wrapped_height(text, width - indent);
     const float height = std::round(is_clickable ? std::max(style.touch_size, text_height + em / 2) : text_height + 2);
 
-    const std::string answer = practice::write_line(line);
+    const std::string answer = write_line(line);
     if (!is_clickable) {
         ImGui::Dummy({width, height});
     } else if (ImGui::InvisibleButton((text + "###" + answer).c_str(), {width, height}, ImGuiButtonFlags_EnableNav)) {

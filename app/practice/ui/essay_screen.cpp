@@ -17,7 +17,7 @@ constexpr std::string_view kCheckedPoint = "checked";
 
 struct NextEssayStep : ScreenAction {};
 struct SaveEssay : ScreenAction {
-    practice::Answer answer; // see EssayScreen::answer()
+    Answer answer; // see EssayScreen::answer()
 };
 
 std::string essay_point_key(const std::string& idea, std::size_t number) {
@@ -34,8 +34,8 @@ EssayScreen::EssayScreen(const Workspace& workspace, bool is_for_lecture)
 }
 
 // Returns the student's text, and then a word for each point, which is kCheckedPoint if the student has checked it.
-practice::Answer EssayScreen::answer() const {
-    practice::Answer stored;
+Answer EssayScreen::answer() const {
+    Answer stored;
     if (!is_for_lecture_ && work().answers.contains(idea())) stored = work().answers.at(idea());
     stored.resize(1 + kEssayPoints);
     return stored;
@@ -95,7 +95,7 @@ bool EssayScreen::handle(const Action& action, Actions& consequences) {
 void EssayScreen::draw_own_answer(const PageContext& context) const {
     const std::string_view label = context.style.text("essay.hint");
     section_heading(context.style, label);
-    practice::Answer changed = answer();
+    Answer changed = answer();
     if (auto typed = text_area(("###essay_" + idea()).c_str(), label, changed.front())) {
         changed.front() = std::move(*typed);
         context.actions.emplace_back(SaveEssay{{}, std::move(changed)});
@@ -113,7 +113,7 @@ void EssayScreen::draw_model_answer(const PageContext& context) const {
             prose(style, "• " + point, style.theme.text);
             continue;
         }
-        practice::Answer changed = answer();
+        Answer changed = answer();
         const bool is_checked = changed[number] == kCheckedPoint;
         const CheckMark mark = is_checked ? CheckMark::Done : CheckMark::Open;
         if (!list_row(style, {.id = "point_" + std::to_string(number), .text = point, .mark = mark})) continue;

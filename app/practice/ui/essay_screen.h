@@ -37,7 +37,7 @@ class EssayScreen final : public PageScreen, public PlaysItem, public HasLecture
     bool shows_model_answer() const { return step_ % 2 == 1; }
     const Work& work() const { return practice_state(workspace()).progress.find(std::string(kEssayWork)); }
     Work& edit_work() const { return practice_state(workspace()).progress.edit(std::string(kEssayWork)); }
-    practice::Answer answer() const;
+    Answer answer() const;
 
     void draw_own_answer(const PageContext& context) const;
     void draw_model_answer(const PageContext& context) const;

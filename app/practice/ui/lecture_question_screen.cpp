@@ -7,8 +7,8 @@
 
 namespace app {
 
-LectureQuestionScreen::LectureQuestionScreen(const Workspace& workspace, const CourseItem& item,
-                                             practice::Exercise exercise, std::vector<practice::Quiz> quizzes)
+LectureQuestionScreen::LectureQuestionScreen(const Workspace& workspace, const CourseItem& item, Exercise exercise,
+                                             std::vector<practice::Quiz> quizzes)
     : PageScreen(workspace),
       item_(item),
       exercise_(std::move(exercise)),
@@ -16,7 +16,7 @@ LectureQuestionScreen::LectureQuestionScreen(const Workspace& workspace, const C
       player_(quizzes_, {}, QuizPlayer::Mode::Lecture, workspace.languages) {}
 
 void LectureQuestionScreen::show(std::size_t step) {
-    const practice::Answer earlier_answers(step / 2);
+    const Answer earlier_answers(step / 2);
     player_ = QuizPlayer(quizzes_, earlier_answers, QuizPlayer::Mode::Lecture, workspace().languages);
     if (step % 2 == 1) player_.reveal();
     view_ = {};

@@ -9,7 +9,7 @@ namespace app {
 class LectureQuestionScreen final : public PageScreen, public PlaysItem, public HasLectureSteps {
   public:
     // The exercise gives the title and the introduction. There must be at least one question.
-    LectureQuestionScreen(const Workspace& workspace, const CourseItem& item, practice::Exercise exercise,
+    LectureQuestionScreen(const Workspace& workspace, const CourseItem& item, Exercise exercise,
                           std::vector<practice::Quiz> quizzes);
 
     std::string place() const override { return "teach"; }
@@ -32,7 +32,7 @@ class LectureQuestionScreen final : public PageScreen, public PlaysItem, public 
     void show(std::size_t step);
 
     const CourseItem& item_;
-    practice::Exercise exercise_;
+    Exercise exercise_;
     std::vector<practice::Quiz> quizzes_;
     QuizPlayer player_;
     QuestionView view_;

@@ -55,7 +55,7 @@ class ChallengeItemKind final : public ItemKind {
 
     std::vector<std::string> shipped_ids() const override {
         std::vector<std::string> ids;
-        for (const practice::Exercise& exercise : exercises())
+        for (const Exercise& exercise : exercises())
             ids.push_back(exercise.id);
         return ids;
     }
@@ -78,15 +78,14 @@ class ChallengeItemKind final : public ItemKind {
     }
 
     ScreenOrProblem lecture_screen(const CourseItem& item) const override {
-        const practice::Exercise& exercise = exercise_of(item);
+        const Exercise& exercise = exercise_of(item);
         if (!std::holds_alternative<lesson::Challenge>(exercise.task.what)) {
-            return std::make_shared<LectureQuestionScreen>(
-                workspace(), item, exercise, practice::quizzes_of(shipped_challenges(workspace()), exercise, ""));
+            return std::make_shared<LectureQuestionScreen>(workspace(), item, exercise,
+                                                           quizzes_of(shipped_challenges(workspace()), exercise, ""));
         }
         auto answer = load_model_answer(workspace().assets, exercise);
         if (auto* problem = std::get_if<file::Problem>(&answer)) return std::move(*problem);
-        return std::make_shared<ChallengeScreen>(workspace(), index_of(item),
-                                                 std::get<practice::Answer>(std::move(answer)));
+        return std::make_shared<ChallengeScreen>(workspace(), index_of(item), std::get<Answer>(std::move(answer)));
     }
 
     std::string rating_text(const CourseItem& item) const override {
@@ -95,12 +94,12 @@ class ChallengeItemKind final : public ItemKind {
     }
 
   private:
-    const std::vector<practice::Exercise>& exercises() const { return shipped_challenges(workspace()).exercises; }
+    const std::vector<Exercise>& exercises() const { return shipped_challenges(workspace()).exercises; }
     const Work& work() const { return practice_state(workspace()).challenges->stored(); }
-    const practice::Exercise& exercise_of(const CourseItem& item) const { return exercises()[index_of(item)]; }
+    const Exercise& exercise_of(const CourseItem& item) const { return exercises()[index_of(item)]; }
 
     std::size_t index_of(const CourseItem& item) const {
-        const auto found = std::ranges::find(exercises(), item.id, &practice::Exercise::id);
+        const auto found = std::ranges::find(exercises(), item.id, &Exercise::id);
         return static_cast<std::size_t>(found - exercises().begin());
     }
 };
@@ -125,7 +124,7 @@ class QuestionItemKind final : public ItemKind {
     ScreenOrProblem lecture_screen(const CourseItem& item) const override {
         const std::vector<std::string_view> cases = practice::cases_of(kind_of(item));
         const std::vector<std::string> ids(cases.begin(), cases.end());
-        return std::make_shared<LectureQuestionScreen>(workspace(), item, practice::Exercise{.task = {kind_of(item)}},
+        return std::make_shared<LectureQuestionScreen>(workspace(), item, Exercise{.task = {kind_of(item)}},
                                                        practice::quizzes_of_cases(ids, kLectureSeed));
     }
 
@@ -162,12 +161,12 @@ class ExamItemKind final : public ItemKind {
     ScreenOrProblem lecture_screen(const CourseItem& item) const override {
         auto source = load_exam_source(workspace().assets);
         if (auto* problem = std::get_if<file::Problem>(&source)) return std::move(*problem);
-        const practice::Assignment& generated = std::get<ExamSource>(source).generated;
+        const Assignment& generated = std::get<ExamSource>(source).generated;
         std::vector<practice::Quiz> quizzes;
-        for (const practice::Exercise& exercise : generated.exercises)
-            std::ranges::move(practice::quizzes_of(generated, exercise, ""), std::back_inserter(quizzes));
+        for (const Exercise& exercise : generated.exercises)
+            std::ranges::move(quizzes_of(generated, exercise, ""), std::back_inserter(quizzes));
         if (quizzes.empty()) return file::Problem{item.id, "has no generated questions, expected at least one"};
-        practice::Exercise heading;
+        Exercise heading;
         heading.task.title = generated.title;
         return std::make_shared<LectureQuestionScreen>(workspace(), item, std::move(heading), std::move(quizzes));
     }
@@ -226,10 +225,10 @@ void add_missing_scores(const Workspace& workspace) {
 std::optional<Notice> set_up_practice(const Workspace& workspace) {
     LoadedAssignment loaded = load_challenges(workspace.assets);
     if (const auto* problem = std::get_if<file::Problem>(&loaded)) {
-        workspace.shared.emplace<PracticeState>(workspace, practice::Assignment{});
+        workspace.shared.emplace<PracticeState>(workspace, Assignment{});
         return error_notice("error.open", problem_line("", *problem));
     }
-    workspace.shared.emplace<PracticeState>(workspace, std::get<practice::Assignment>(std::move(loaded)));
+    workspace.shared.emplace<PracticeState>(workspace, std::get<Assignment>(std::move(loaded)));
     add_missing_scores(workspace);
     return std::nullopt;
 }

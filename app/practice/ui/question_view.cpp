@@ -61,7 +61,7 @@ void draw_quiz_feedback(const PageContext& context, const QuizPlayer& player) {
 
 } // namespace
 
-void QuestionView::draw(const PageContext& context, const practice::Exercise& exercise, const QuizPlayer& player,
+void QuestionView::draw(const PageContext& context, const Exercise& exercise, const QuizPlayer& player,
                         const Parts& parts) {
     const Style& style = context.style;
     claim_remote_keys();
@@ -73,7 +73,7 @@ void QuestionView::draw(const PageContext& context, const practice::Exercise& ex
                 .picture_height = quiz_picture_height(style, player.quiz(), player.table())});
 }
 
-void QuestionView::draw_panel(const PageContext& context, const practice::Exercise& exercise, const QuizPlayer& player,
+void QuestionView::draw_panel(const PageContext& context, const Exercise& exercise, const QuizPlayer& player,
                               const Parts& parts) {
     const Style& style = context.style;
     // Always leave space for a scrollbar. Otherwise the text would wrap differently when the feedback makes one appear.

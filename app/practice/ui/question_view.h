@@ -18,8 +18,7 @@ class QuestionView {
         std::function<void()> ending;   // at the end of the panel
         std::function<void()> buttons;
     };
-    void draw(const PageContext& context, const practice::Exercise& exercise, const QuizPlayer& player,
-              const Parts& parts);
+    void draw(const PageContext& context, const Exercise& exercise, const QuizPlayer& player, const Parts& parts);
 
     // A set of nodes becomes an answer only when the student presses Check. If the question waits for that, this draws
     // the button and returns true.
@@ -29,8 +28,7 @@ class QuestionView {
     std::string spoken_text(const QuizPlayer& player, const Language& language) const;
 
   private:
-    void draw_panel(const PageContext& context, const practice::Exercise& exercise, const QuizPlayer& player,
-                    const Parts& parts);
+    void draw_panel(const PageContext& context, const Exercise& exercise, const QuizPlayer& player, const Parts& parts);
     void draw_choices(const PageContext& context, const QuizPlayer& player);
 
     std::string chosen_nodes_; // the letters of the nodes chosen so far, until the student presses Check

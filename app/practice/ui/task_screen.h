@@ -7,7 +7,7 @@
 namespace app {
 
 struct GiveAnswer : ScreenAction {
-    std::string text;        // a word of practice::Answer, or a prediction
+    std::string text;        // a word of Answer, or a prediction
     bool with_reply = false; // after delivering a request, deliver its reply too
 };
 struct RestartTask : ScreenAction {};
@@ -31,8 +31,8 @@ class TaskScreen : public PageScreen, public PlaysItem {
     bool is_obsolete() const override { return work_->key() != key_ || work_->needs_student(); }
     std::optional<StorageWarning> storage_warning() const override { return storage_warning_of(*work_, workspace()); }
 
-    const practice::Assignment& assignment() const { return work_->assignment(); }
-    const practice::Exercise& exercise() const { return assignment().exercises[task_]; }
+    const Assignment& assignment() const { return work_->assignment(); }
+    const Exercise& exercise() const { return assignment().exercises[task_]; }
 
   protected:
     AssignmentWork& work() const { return *work_; }

@@ -68,7 +68,7 @@ double minutes_of_open_item(Interface& ui) {
     using namespace practice_helpers;
     if (!ui.program().is_on_page()) return lesson_minutes(ui.lesson()->lesson());
     if (is_on<app::TaskScreen>(ui)) {
-        const practice::Exercise& exercise = screen_as<app::TaskScreen>(ui).exercise();
+        const app::Exercise& exercise = screen_as<app::TaskScreen>(ui).exercise();
         const auto* challenge = std::get_if<lesson::Challenge>(&exercise.task.what);
         return reading_minutes(exercise.text.in("en")) + reading_minutes(exercise.task.why.in("en")) +
                (challenge == nullptr ? drill_minutes(exercise.task.cases)

@@ -31,8 +31,8 @@ TEST(Course, everything_shipped_is_in_a_topic_and_opens_from_its_card_or_from_th
         for (const std::string& name : shipped_names(folder))
             missing.insert(prefix + name);
     }
-    const auto challenges = std::get<practice::Assignment>(app::load_challenges(assets()));
-    for (const practice::Exercise& exercise : challenges.exercises)
+    const auto challenges = std::get<app::Assignment>(app::load_challenges(assets()));
+    for (const app::Exercise& exercise : challenges.exercises)
         missing.insert("challenge=" + exercise.id);
     for (const std::string_view kind : lesson::kQuestionKinds)
         missing.insert("question=" + std::string(kind));

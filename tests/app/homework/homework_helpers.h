@@ -13,8 +13,8 @@ inline std::string teacher_copy() {
     return stored_file("assignment-id/assignment.json");
 }
 
-inline practice::Assignment assignment_in(const std::filesystem::path& path) {
-    return std::get<practice::Assignment>(app::read_assignment(read_text_file(path), shipped_challenges()));
+inline app::Assignment assignment_in(const std::filesystem::path& path) {
+    return std::get<app::Assignment>(app::read_assignment(read_text_file(path), shipped_challenges()));
 }
 
 inline void open_as_file(Interface& ui, const std::string& name, const std::string& text) {
@@ -34,7 +34,7 @@ inline void sign_in(Interface& ui, std::string_view name) {
     if (ui.exists("sign_in.own")) ui.click("sign_in.own");
 }
 
-inline const practice::Answers& open_answers(Interface& ui) {
+inline const app::Answers& open_answers(Interface& ui) {
     return screen_as<app::AssignmentScreen>(ui).work().stored().answers;
 }
 
@@ -42,7 +42,7 @@ inline std::vector<std::optional<int>> totals_of(Interface& ui) {
     wait_until_idle(ui);
     const app::Marking& marking = screen_as<app::MarksScreen>(ui).marking();
     std::vector<std::optional<int>> totals;
-    for (const app::MarkRow& row : marking.rows())
+    for (const app::HandInRow& row : marking.rows())
         totals.push_back(total_points(*marking.assignment(), row));
     return totals;
 }

@@ -86,7 +86,7 @@ TEST(Homework, goes_from_the_teacher_to_three_students_and_back) {
 }
 
 TEST(Homework, worksheets_keep_the_title_as_text_and_only_the_key_has_answers) {
-    practice::Assignment assignment{.exercises = {{.id = "who", .task = {lesson::QuestionKind::Electable}}}};
+    app::Assignment assignment{.exercises = {{.id = "who", .task = {lesson::QuestionKind::Electable}}}};
     assignment.title.add("en", "<script>");
     const std::string sheets = app::worksheets_html(assignment, 3, false, languages().get("en"));
     EXPECT_THAT(sheets, testing::AllOf(HasSubstr("&lt;script&gt;</span> · sheet 3"), Not(HasSubstr("<script>")),
@@ -95,7 +95,7 @@ TEST(Homework, worksheets_keep_the_title_as_text_and_only_the_key_has_answers) {
 }
 
 TEST(Homework, nine_questions_take_one_leaf_with_the_name_and_number_on_both_sides) {
-    practice::Assignment assignment;
+    app::Assignment assignment;
     for (int count = 1; count <= 9; ++count) {
         assignment.exercises.push_back(
             {.id = std::to_string(count), .task = {static_cast<lesson::QuestionKind>(count % 5 + 1)}});
@@ -104,7 +104,7 @@ TEST(Homework, nine_questions_take_one_leaf_with_the_name_and_number_on_both_sid
         EXPECT_EQ(occurrences(sheets, "sheet 2</h1>Name:"), 2U);
     }
     std::string row = "<tr><th>2</th>";
-    for (practice::Exercise& exercise : assignment.exercises) {
+    for (app::Exercise& exercise : assignment.exercises) {
         exercise.task = {lesson::QuestionKind::Electable};
         row += "<td>" + right_answer(assignment, exercise, "worksheet 2").front() + "</td>";
     }
@@ -124,12 +124,12 @@ TEST(Homework, a_task_added_after_older_hand_ins_is_reported_and_undo_brings_bac
 }
 
 TEST(Homework, the_teacher_chooses_which_of_two_hand_ins_counts) {
-    const practice::Assignment assignment = assignment_in(teacher_copy());
+    const app::Assignment assignment = assignment_in(teacher_copy());
     Interface ui;
     ui.apply(app::OpenDropped{{teacher_copy(), stored_file("../program/downloads/moodle.csv")}});
     open_as_file(ui, "a.txt",
-                 practice::write_hand_in({"Student 1", assignment.fingerprint, {}}) +
-                     practice::write_hand_in(perfect_hand_in(assignment, "Student 1")));
+                 app::write_hand_in({"Student 1", assignment.fingerprint, {}}) +
+                     app::write_hand_in(perfect_hand_in(assignment, "Student 1")));
     const auto grade = [&] {
         wait_until_idle(ui);
         return std::string(
@@ -142,14 +142,14 @@ TEST(Homework, the_teacher_chooses_which_of_two_hand_ins_counts) {
     ui.choose({"row1_student", "review.choose"});
     EXPECT_EQ(grade(), "20.00");
     ui.choose({"row1_student", "review.undo_choice"});
-    EXPECT_THAT(totals_of(ui), testing::IsSupersetOf({0, practice::max_points(assignment)}));
+    EXPECT_THAT(totals_of(ui), testing::IsSupersetOf({0, app::max_points(assignment)}));
 }
 
 TEST(Homework, keeps_its_hand_ins_when_the_editor_changes_title_order_and_points) {
     for (const std::string folder : {"practice", "assignment-id"}) {
-        const practice::Assignment before = assignment_in(stored_file(folder + "/assignment.json"));
+        const app::Assignment before = assignment_in(stored_file(folder + "/assignment.json"));
         // Totals are in hundredths of a point. The edits below remove exercise 1 and add a point to exercise 2.
-        const int expected = practice::max_points(before) - 100 * before.exercises[1].points + 100;
+        const int expected = app::max_points(before) - 100 * before.exercises[1].points + 100;
         Interface ui;
         ui.apply(app::OpenDropped{{stored_file(folder + "/assignment.json"), stored_file(folder + "/hand-ins")}});
         ui.choose({"marks.edit", "title"});
@@ -160,7 +160,7 @@ TEST(Homework, keeps_its_hand_ins_when_the_editor_changes_title_order_and_points
         ui.click("teacher.to_marks");
         EXPECT_THAT(totals_of(ui), AllOf(Not(testing::IsEmpty()), testing::Each(expected)));
 
-        const practice::Assignment after = assignment_in(ui.folder() / "fixed.json");
+        const app::Assignment after = assignment_in(ui.folder() / "fixed.json");
         EXPECT_THAT(std::string(after.title.in("en")), HasSubstr("fixed"));
         EXPECT_EQ(after.fingerprint, before.fingerprint);
         EXPECT_EQ(after.instructions, before.instructions);
@@ -178,23 +178,23 @@ TEST(Homework, takes_the_teachers_own_challenge_and_gets_another_id_when_reused)
     wait_until_idle(ui);
     ui.click("teacher.add_to_assignment");
     save_as(ui, "teacher.save_own", ui.folder() / "next.json");
-    const practice::Assignment next = assignment_in(ui.folder() / "next.json");
+    const app::Assignment next = assignment_in(ui.folder() / "next.json");
     EXPECT_NE(next.fingerprint, assignment_in(teacher_copy()).fingerprint);
     EXPECT_EQ(next.exercises.front().setup.config.options.nodes, 3);
     EXPECT_EQ(next.exercises.back().setup.config.options.nodes, 5);
 }
 
 TEST(Homework, a_mark_leads_to_the_answer_and_its_reason_or_to_the_run) {
-    const practice::Assignment assignment = assignment_in(teacher_copy());
-    practice::HandIn hand_in = perfect_hand_in(assignment, "Student 1");
+    const app::Assignment assignment = assignment_in(teacher_copy());
+    app::HandIn hand_in = perfect_hand_in(assignment, "Student 1");
     hand_in.answers["own"] = {"timeout A", "deliver 0"};
     hand_in.answers["electable"] = {"ABCDE"};
     hand_in.answers.erase("safe");
-    const practice::Quiz quiz = practice::quizzes_of(assignment, assignment.exercises[3], "Student 1").front();
+    const practice::Quiz quiz = app::quizzes_of(assignment, assignment.exercises[3], "Student 1").front();
     const render::Catalog& catalog = languages().get("en").catalog;
     Interface ui;
     ui.apply(app::OpenFile{teacher_copy()});
-    open_as_file(ui, "a.txt", practice::write_hand_in(hand_in));
+    open_as_file(ui, "a.txt", app::write_hand_in(hand_in));
     wait_until_idle(ui);
     ui.click("row0_3");
     EXPECT_THAT(ui.program().screen_reader_text(),
@@ -230,15 +230,15 @@ TEST(Homework, is_offered_at_the_next_start_but_opens_only_with_the_name) {
     EXPECT_TRUE(open_answers(ui).empty());
     ui.click("practice.sign_out");
     sign_in(ui, "élève и");
-    EXPECT_EQ(open_answers(ui).at("possible"), practice::Answer{"yes"});
+    EXPECT_EQ(open_answers(ui).at("possible"), app::Answer{"yes"});
 
     open_as_file(
         ui, "a.txt",
-        practice::write_hand_in(
+        app::write_hand_in(
             {"Élève И", screen_as<app::AssignmentScreen>(ui).work().assignment().fingerprint, {{"possible", {"no"}}}}));
-    EXPECT_EQ(open_answers(ui).at("possible"), practice::Answer{"yes"}) << "the file may be the older one";
+    EXPECT_EQ(open_answers(ui).at("possible"), app::Answer{"yes"}) << "the file may be the older one";
     ui.click("practice.take_opened");
-    EXPECT_EQ(open_answers(ui).at("possible"), practice::Answer{"no"});
+    EXPECT_EQ(open_answers(ui).at("possible"), app::Answer{"no"});
 
     // The teacher replaces the question that the student has answered.
     std::string corrected = app::student_copy(assignment_in(teacher_copy()));
@@ -252,9 +252,9 @@ TEST(Homework, is_offered_at_the_next_start_but_opens_only_with_the_name) {
 }
 
 TEST(Homework, resumes_from_a_hand_in_on_another_computer_and_shows_no_points) {
-    const practice::Assignment assignment = assignment_in(teacher_copy());
-    const practice::HandIn hand_in = perfect_hand_in(assignment, "Student 1");
-    std::array files{app::student_copy(assignment), practice::write_hand_in(hand_in)};
+    const app::Assignment assignment = assignment_in(teacher_copy());
+    const app::HandIn hand_in = perfect_hand_in(assignment, "Student 1");
+    std::array files{app::student_copy(assignment), app::write_hand_in(hand_in)};
     for (int order = 0; order < 2; ++order) {
         if (order == 1) std::swap(files[0], files[1]);
         Interface ui;
@@ -291,7 +291,7 @@ struct Cost {
     std::size_t peak_bytes = 0; // the largest growth of the heap since marking began
 };
 
-Cost grade_class(const practice::Assignment& assignment, int size) {
+Cost grade_class(const app::Assignment& assignment, int size) {
     const TempFolder folder;
     const std::vector<std::string> paths = write_sample_class(assignment, size, folder.path());
     Cost cost;
@@ -306,7 +306,7 @@ Cost grade_class(const practice::Assignment& assignment, int size) {
         marking.step();
         count_step();
     }
-    EXPECT_EQ(marking.rows().at(marking.results().attention_first.at(0)).status, app::MarkStatus::Missing);
+    EXPECT_EQ(marking.rows().at(marking.results().attention_first.at(0)).status, app::HandInStatus::Missing);
 
     const app::Sheet filled = app::read_csv(marking.filled_gradebook("en"));
     std::set<std::size_t> students;
@@ -325,7 +325,7 @@ Cost grade_class(const practice::Assignment& assignment, int size) {
 
 // bench/homework_bench.cpp measures the time.
 TEST(Homework, of_a_large_class_is_graded_in_steps_and_memory_that_grow_no_faster_than_the_class) {
-    practice::Assignment assignment = assignment_in(teacher_copy());
+    app::Assignment assignment = assignment_in(teacher_copy());
     assignment.exercises = {assignment.exercises[0], assignment.exercises[3], assignment.exercises[5],
                             assignment.exercises[6]};
     grade_class(assignment, 10); // loads the languages

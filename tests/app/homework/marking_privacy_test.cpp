@@ -18,10 +18,10 @@ using testing::Pair;
 using testing::StartsWith;
 
 // `files` maps the path of each file to its hand-in.
-app::Marking marks_of(const std::map<std::string, practice::HandIn>& files) {
+app::Marking marks_of(const std::map<std::string, app::HandIn>& files) {
     app::Download download;
     for (const auto& [path, hand_in] : files)
-        practice::add_rows({.file = path, .path = path}, practice::write_hand_in(hand_in), download.rows);
+        app::add_rows({.file = path, .path = path}, app::write_hand_in(hand_in), download.rows);
     app::Marking marking;
     marking.set_assignment(assignment_in(teacher_copy()));
     marking.add(std::move(download));
@@ -31,12 +31,12 @@ app::Marking marks_of(const std::map<std::string, practice::HandIn>& files) {
 }
 
 TEST(Marking, another_apostrophe_is_not_another_name_but_keeps_its_variant) {
-    const practice::Assignment assignment = assignment_in(teacher_copy());
-    const practice::HandIn hand_in = perfect_hand_in(assignment, "Bob O’Neil");
+    const app::Assignment assignment = assignment_in(teacher_copy());
+    const app::HandIn hand_in = perfect_hand_in(assignment, "Bob O’Neil");
     ASSERT_NE(hand_in.answers, perfect_hand_in(assignment, "Bob O'Neil").answers);
     const app::Marking marking = marks_of({{"Bob O'Neil_101_assignsubmission_file/a.txt", hand_in}});
     EXPECT_THAT(marking.rows().at(0).flags, IsEmpty());
-    EXPECT_EQ(total_points(assignment, marking.rows().at(0)), practice::max_points(assignment));
+    EXPECT_EQ(total_points(assignment, marking.rows().at(0)), app::max_points(assignment));
 }
 
 std::map<std::string, std::string> feedback_of(const app::Marking& marking) {
@@ -49,9 +49,9 @@ std::map<std::string, std::string> feedback_of(const app::Marking& marking) {
 }
 
 TEST(Marking, namesakes_get_a_feedback_page_each_unless_an_account_links_their_hand_ins) {
-    const practice::Assignment assignment = assignment_in(teacher_copy());
-    const practice::HandIn perfect = perfect_hand_in(assignment, "Li Wei");
-    const practice::HandIn empty{"Li Wei", assignment.fingerprint, {}};
+    const app::Assignment assignment = assignment_in(teacher_copy());
+    const app::HandIn perfect = perfect_hand_in(assignment, "Li Wei");
+    const app::HandIn empty{"Li Wei", assignment.fingerprint, {}};
     const auto has_all_points = HasSubstr("Points: 13 of 13");
     const auto has_no_points = HasSubstr("Points: 0 of 13");
     EXPECT_THAT(feedback_of(marks_of({{"101.txt", perfect}, {"202.txt", empty}, {"303.txt", perfect}})),
@@ -64,7 +64,7 @@ TEST(Marking, namesakes_get_a_feedback_page_each_unless_an_account_links_their_h
 }
 
 TEST(Marking, the_name_of_a_file_does_not_reveal_an_anonymous_student) {
-    const practice::HandIn hand_in = perfect_hand_in(assignment_in(teacher_copy()), "Li Wei");
+    const app::HandIn hand_in = perfect_hand_in(assignment_in(teacher_copy()), "Li Wei");
     const app::Marking marking = marks_of({{"Participant_101_assignsubmission_file/Week-1-Li-Wei.txt", hand_in},
                                            {"Participant_102_assignsubmission_file/Week-1-Li-Wei.txt", hand_in}});
     EXPECT_THAT(app::marks_csv(marking, languages().get("en").catalog, /*has_decimal_comma=*/false),
@@ -72,7 +72,7 @@ TEST(Marking, the_name_of_a_file_does_not_reveal_an_anonymous_student) {
 }
 
 TEST(Marking, takes_a_hand_in_after_the_teacher_has_tried_the_homework_and_restarted) {
-    const practice::Assignment assignment = assignment_in(teacher_copy());
+    const app::Assignment assignment = assignment_in(teacher_copy());
     // With the students' copy, the program cannot tell the teacher from a student who has that name.
     for (const bool uses_students_copy : {false, true}) {
         const TempFolder folder;
@@ -90,10 +90,10 @@ TEST(Marking, takes_a_hand_in_after_the_teacher_has_tried_the_homework_and_resta
         Interface ui({.folder = folder.path(), .page = "place=learn"});
         EXPECT_EQ(ui.exists("continue_homework0"), uses_students_copy);
         ui.apply(app::OpenLink{"#challenge=elect-a-leader"}); // a task, but not of this homework
-        open_as_file(ui, "a.txt", practice::write_hand_in(perfect_hand_in(assignment, "Ann")));
+        open_as_file(ui, "a.txt", app::write_hand_in(perfect_hand_in(assignment, "Ann")));
         ASSERT_TRUE(is_on<app::MarksScreen>(ui));
         ui.apply(app::OpenFile{teacher_copy()});
-        EXPECT_THAT(totals_of(ui), ElementsAre(practice::max_points(assignment)));
+        EXPECT_THAT(totals_of(ui), ElementsAre(app::max_points(assignment)));
     }
 }
 

@@ -15,7 +15,7 @@ class MoodleMarks : public testing::Test {
   protected:
     // Drops the assignment, a Chinese worksheet with this grade, and an archive with a perfect but late hand-in.
     void drop_class(const std::string& grade) {
-        const std::string line = practice::write_hand_in(perfect_hand_in(assignment, "王伟"));
+        const std::string line = app::write_hand_in(perfect_hand_in(assignment, "王伟"));
         app::ZipWriter archive;
         archive.add("王伟_8_assignsubmission_onlinetext/onlinetext.html", line);
         archive.add("李娜_9_assignsubmission_file/submission_metadata.json", "{\"users\":" + std::string(100, '['));
@@ -37,7 +37,7 @@ class MoodleMarks : public testing::Test {
         return std::string(app::read_csv(read_text_file(ui.folder() / "filled.csv")).records.at(1)[3]);
     }
 
-    practice::Assignment assignment = assignment_in(teacher_copy());
+    app::Assignment assignment = assignment_in(teacher_copy());
     Interface ui;
 };
 
@@ -81,7 +81,7 @@ TEST_F(MoodleMarks, follow_the_later_file_unless_the_teacher_chooses_the_earlier
     const auto deciding_path = [&] {
         while (marking.is_busy())
             marking.step();
-        const app::MarkRow* row = practice::deciding_row(assignment, marking.rows_of(0));
+        const app::HandInRow* row = app::deciding_row(assignment, marking.rows_of(0));
         return row == nullptr ? "" : row->path;
     };
     EXPECT_EQ(deciding_path(), folder + "b.txt");

@@ -46,7 +46,7 @@ void close_answers(Interface& ui) {
     ui.choose({"practice.sign_out", "sign_out.keep"});
 }
 
-void expect_answers_behind_pin(Interface& ui, std::string_view pin, const practice::Answers& answers) {
+void expect_answers_behind_pin(Interface& ui, std::string_view pin, const app::Answers& answers) {
     open_homework(ui);
     enter_name(ui, "li wei");
     EXPECT_TRUE(shown_work(ui).needs_student());
@@ -55,7 +55,7 @@ void expect_answers_behind_pin(Interface& ui, std::string_view pin, const practi
     EXPECT_EQ(open_answers(ui), answers);
 }
 
-practice::Answers answers_of_li_wei() {
+app::Answers answers_of_li_wei() {
     return {{"possible", {"yes"}}};
 }
 
@@ -139,19 +139,19 @@ TEST(SignIn, starting_again_without_the_pin_opens_nothing_and_erases_nothing) {
 }
 
 TEST(SignIn, a_hand_in_with_her_name_brings_only_its_own_answers_without_the_pin) {
-    const practice::HandIn hand_in{"Li Wei", assignment_in(teacher_copy()).fingerprint, {{"safe", {"0"}}}};
+    const app::HandIn hand_in{"Li Wei", assignment_in(teacher_copy()).fingerprint, {{"safe", {"0"}}}};
     for (const bool is_opened_first : {true, false}) {
         Interface ui;
         answer_as_li_wei(ui);
         close_answers(ui);
         if (is_opened_first) {
-            open_as_file(ui, "a.txt", practice::write_hand_in(hand_in));
+            open_as_file(ui, "a.txt", app::write_hand_in(hand_in));
             EXPECT_TRUE(shown_work(ui).needs_student());
             ui.choose({"sign_in.forgotten", "sign_in.use_hand_in"});
         } else {
             enter_name(ui, "Li Wei");
             ui.choose({"sign_in.forgotten", "practice.resume"});
-            open_as_file(ui, "a.txt", practice::write_hand_in(hand_in));
+            open_as_file(ui, "a.txt", app::write_hand_in(hand_in));
         }
         choose_pin(ui, "0000");
         EXPECT_EQ(open_answers(ui), hand_in.answers);
@@ -224,21 +224,21 @@ TEST(SignIn, another_spelling_gets_the_stored_work_and_hands_in_its_variant) {
     for (const auto& [folder, first, second] :
          {std::tuple("assignment-id", "Bob O’Neil", "Bob O'Neil"),
           std::tuple("assignment-id", "迪丽•热巴", "迪丽·热巴"), std::tuple("practice", "Émile Roy", "émile Roy")}) {
-        const practice::Assignment assignment = assignment_in(stored_file(folder + std::string("/assignment.json")));
-        const practice::HandIn perfect = perfect_hand_in(assignment, first);
+        const app::Assignment assignment = assignment_in(stored_file(folder + std::string("/assignment.json")));
+        const app::HandIn perfect = perfect_hand_in(assignment, first);
         Interface ui;
         open_homework(ui, folder);
-        open_as_file(ui, "a.txt", practice::write_hand_in(perfect));
+        open_as_file(ui, "a.txt", app::write_hand_in(perfect));
         ui.click("sign_in.own");
         open_homework(ui, folder);
         enter_name(ui, second);
-        const auto hand_in = practice::read_hand_ins(shown_work(ui).hand_in_file("en").text).at(0);
+        const auto hand_in = app::read_hand_ins(shown_work(ui).hand_in_file("en").text).at(0);
         ASSERT_TRUE(hand_in);
         EXPECT_EQ(hand_in->student, first);
         EXPECT_EQ(hand_in->answers, perfect.answers);
 
-        const practice::HandIn other = perfect_hand_in(assignment, second);
-        open_as_file(ui, "b.txt", practice::write_hand_in(other));
+        const app::HandIn other = perfect_hand_in(assignment, second);
+        open_as_file(ui, "b.txt", app::write_hand_in(other));
         EXPECT_EQ(shown_work(ui).student(), second) << "the answers of a hand-in keep their own variant";
         EXPECT_EQ(open_answers(ui), other.answers);
     }
@@ -258,7 +258,7 @@ TEST(ClosingAnswers, offers_to_remove_only_what_is_saved) {
     EXPECT_THAT(stored_practice(ui), Not(HasSubstr("liwei")));
     ui.apply(app::OpenFile{(ui.folder() / "a.txt").string()});
     ui.click("sign_in.own");
-    EXPECT_EQ(open_answers(ui).at("possible"), practice::Answer{"no"});
+    EXPECT_EQ(open_answers(ui).at("possible"), app::Answer{"no"});
 }
 
 TEST(ClosingAnswers, signs_out_every_window_and_leaves_no_name) {

@@ -99,7 +99,7 @@ TEST(StoredWork, simultaneous_changes_are_merged_by_task) {
 
     const app::PracticeProgress merged(file);
     const app::Work& work = merged.find("work");
-    EXPECT_EQ(work.answers, (practice::Answers{{"a", {"1"}}, {"b", {"2"}}, {"both", {"3"}}}));
+    EXPECT_EQ(work.answers, (app::Answers{{"a", {"1"}}, {"b", {"2"}}, {"both", {"3"}}}));
     EXPECT_THAT(work.finished, ElementsAre(Key("a"))) << "the answer that has won is incomplete";
     EXPECT_EQ(work.ratings.at("both"), app::Rating::AtPar);
     EXPECT_THAT(work.helped, ElementsAre("a", "b"));
@@ -229,9 +229,9 @@ TEST(StoredWork, unsaved_changes_survive_opening_and_saving_the_file_again) {
 
 TEST(StoredWork, a_choice_among_resubmissions_survives_a_crash) {
     const TempFolder folder;
-    const practice::Assignment assignment = assignment_in(teacher_copy());
-    const std::string empty = practice::write_hand_in({"Student 1", assignment.fingerprint, {}});
-    const std::string perfect = practice::write_hand_in(perfect_hand_in(assignment, "Student 1"));
+    const app::Assignment assignment = assignment_in(teacher_copy());
+    const std::string empty = app::write_hand_in({"Student 1", assignment.fingerprint, {}});
+    const std::string perfect = app::write_hand_in(perfect_hand_in(assignment, "Student 1"));
     std::optional<Interface> ui;
     const auto totals_after_launch = [&](const std::string& name, const std::string& hand_ins) {
         ui.emplace(window_in(folder));
@@ -242,7 +242,7 @@ TEST(StoredWork, a_choice_among_resubmissions_survives_a_crash) {
     totals_after_launch("first.txt", empty + perfect);
     ui->choose({"row0_student", "review.choose"});
     EXPECT_THAT(totals_after_launch("again.txt", empty + perfect), ElementsAre(0, std::nullopt));
-    EXPECT_THAT(totals_after_launch("alone.txt", perfect), ElementsAre(practice::max_points(assignment)));
+    EXPECT_THAT(totals_after_launch("alone.txt", perfect), ElementsAre(app::max_points(assignment)));
 }
 
 TEST(StoredWork, ctrl_s_saves_the_assignment_and_asks_only_if_it_has_no_file_of_its_own) {
@@ -302,15 +302,15 @@ TEST(StoredWork, a_solution_comes_back_however_often_homework_was_started_again)
 }
 
 TEST(StoredWork, clearing_the_marks_can_be_undone_after_more_hand_ins_were_added) {
-    const practice::Assignment assignment = assignment_in(teacher_copy());
+    const app::Assignment assignment = assignment_in(teacher_copy());
     Interface ui;
     ui.apply(app::OpenFile{teacher_copy()});
-    open_as_file(ui, "a.txt", practice::write_hand_in(perfect_hand_in(assignment, "Ann")));
+    open_as_file(ui, "a.txt", app::write_hand_in(perfect_hand_in(assignment, "Ann")));
     ui.click("marks.clear");
-    open_as_file(ui, "b.txt", practice::write_hand_in({"Bob", assignment.fingerprint, {}}));
+    open_as_file(ui, "b.txt", app::write_hand_in({"Bob", assignment.fingerprint, {}}));
     ASSERT_THAT(totals_of(ui), ElementsAre(0));
     ui.click("marks.undo_clear");
-    EXPECT_THAT(totals_of(ui), ElementsAre(practice::max_points(assignment), 0));
+    EXPECT_THAT(totals_of(ui), ElementsAre(app::max_points(assignment), 0));
 }
 
 TEST(StoredWork, discarding_a_challenge_can_be_undone) {

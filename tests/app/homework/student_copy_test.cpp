@@ -11,12 +11,12 @@ namespace {
 TEST(StudentCopy, has_the_identity_and_the_digests_of_the_teachers_copy) {
     for (const char* name : {"students-copy/teacher.json", "code-challenge/assignment.json", "practice/assignment.json",
                              "assignment-id/assignment.json", "assignment-id/pinned.json"}) {
-        const practice::Assignment original = assignment_in(stored_file(name));
+        const app::Assignment original = assignment_in(stored_file(name));
         const std::string text = app::student_copy(original);
         EXPECT_THAT(text, testing::Not(testing::AnyOf(testing::HasSubstr("SECRET"), testing::HasSubstr("wrong_line"))));
-        const auto copy = std::get<practice::Assignment>(app::read_assignment(text, shipped_challenges()));
+        const auto copy = std::get<app::Assignment>(app::read_assignment(text, shipped_challenges()));
         EXPECT_EQ(copy.fingerprint, original.fingerprint) << name;
-        const auto essence = [](const practice::Exercise& task) {
+        const auto essence = [](const app::Exercise& task) {
             return std::tie(task.id, task.digest, task.points, task.setup, task.text);
         };
         EXPECT_TRUE(std::ranges::equal(copy.exercises, original.exercises, {}, essence, essence)) << name;
@@ -24,7 +24,7 @@ TEST(StudentCopy, has_the_identity_and_the_digests_of_the_teachers_copy) {
 }
 
 TEST(StudentCopy, gives_a_hand_in_whose_line_the_teachers_copy_marks) {
-    const practice::Assignment original = assignment_in(stored_file("students-copy/teacher.json"));
+    const app::Assignment original = assignment_in(stored_file("students-copy/teacher.json"));
     for (const auto& [line, hundredths] : {std::pair("line 1", 0), {"line 2", 100}, {"line 3", 100}}) {
         Interface ui;
         ui.apply(app::OpenFile{stored_file("students-copy/students.json")});
@@ -33,9 +33,9 @@ TEST(StudentCopy, gives_a_hand_in_whose_line_the_teachers_copy_marks) {
         app::ChallengePlayer player = work.resume_challenge(0);
         player.give(line);
         work.record(0, player);
-        std::vector<app::MarkRow> rows;
-        practice::add_rows({}, work.hand_in_file("en").text, rows);
-        practice::mark_row(original, rows.at(0));
+        std::vector<app::HandInRow> rows;
+        app::add_rows({}, work.hand_in_file("en").text, rows);
+        app::mark_row(original, rows.at(0));
         EXPECT_EQ(total_points(original, rows.at(0)), hundredths) << line;
     }
 }

@@ -24,9 +24,9 @@ using testing::AllOf;
 using testing::HasSubstr;
 using testing::Not;
 
-const std::vector<practice::Exercise>& challenges() {
+const std::vector<app::Exercise>& challenges() {
     static const auto kAll = [] {
-        auto all = std::get<practice::Assignment>(app::load_challenges(assets())).exercises;
+        auto all = std::get<app::Assignment>(app::load_challenges(assets())).exercises;
         std::erase_if(
             all, [](const auto& exercise) { return !std::holds_alternative<lesson::Challenge>(exercise.task.what); });
         return all;
@@ -34,27 +34,27 @@ const std::vector<practice::Exercise>& challenges() {
     return kAll;
 }
 
-const practice::Exercise& challenge_named(std::string_view id) {
-    return *std::ranges::find(challenges(), id, &practice::Exercise::id);
+const app::Exercise& challenge_named(std::string_view id) {
+    return *std::ranges::find(challenges(), id, &app::Exercise::id);
 }
 
-Attempt start_of(const practice::Exercise& exercise) {
+Attempt start_of(const app::Exercise& exercise) {
     return {std::get<lesson::Challenge>(exercise.task.what), exercise.setup};
 }
 
-practice::Answer answer_of(const practice::Exercise& exercise, const std::string& script) {
+app::Answer answer_of(const app::Exercise& exercise, const std::string& script) {
     return app::answer_of_script(exercise, script).value();
 }
 
 // The model answer does what the first hint says. This leaves out its last word if that names a hidden mistake.
-practice::Answer hinted_answer(const practice::Exercise& exercise) {
-    auto answer = std::get<practice::Answer>(app::load_model_answer(assets(), exercise));
+app::Answer hinted_answer(const app::Exercise& exercise) {
+    auto answer = std::get<app::Answer>(app::load_model_answer(assets(), exercise));
     if (!start_of(exercise).challenge().suspects.empty()) answer.pop_back();
     return answer;
 }
 
 app::Caption caption_after(std::string_view id, const std::string& script, bool is_homework = false) {
-    const practice::Exercise& exercise = challenge_named(id);
+    const app::Exercise& exercise = challenge_named(id);
     ChallengePlayer player(exercise, answer_of(exercise, script), is_homework, languages());
     while (player.is_searching())
         player.continue_search();
@@ -119,7 +119,7 @@ TEST(Challenges, after_the_first_three_are_not_won_without_thought) {
     const app::Course& course = ui.program().course();
     std::vector<const app::CourseItem*> items = course.topic("challenges")->items();
     std::erase_if(items, [](const app::CourseItem* item) { return item->kind != app::kChallengeKind; });
-    for (const practice::Exercise& exercise : challenges()) {
+    for (const app::Exercise& exercise : challenges()) {
         if (std::ranges::count(std::span(items).first(3), exercise.id, &app::CourseItem::id) > 0) continue;
         SCOPED_TRACE(exercise.id);
         const Attempt start = start_of(exercise);
@@ -144,7 +144,7 @@ TEST(Challenges, after_the_first_three_are_not_won_without_thought) {
 
 // A crux is a key delivery, whose effect the student is asked to predict.
 TEST(Challenges, are_solved_by_following_their_hint_which_passes_every_milestone_and_a_crux) {
-    for (const practice::Exercise& exercise : challenges()) {
+    for (const app::Exercise& exercise : challenges()) {
         SCOPED_TRACE(exercise.id);
         ChallengePlayer player(exercise, {}, /*is_homework=*/false, languages());
         for (const std::string& word : hinted_answer(exercise)) {
@@ -174,8 +174,8 @@ TEST(Challenges, are_solved_by_following_their_hint_which_passes_every_milestone
 }
 
 TEST(Challenges, are_demonstrated_to_their_end_without_waiting_for_a_search) {
-    for (const practice::Exercise& exercise : challenges()) {
-        const auto model = std::get<practice::Answer>(app::load_model_answer(assets(), exercise));
+    for (const app::Exercise& exercise : challenges()) {
+        const auto model = std::get<app::Answer>(app::load_model_answer(assets(), exercise));
         ChallengePlayer player(exercise, {}, /*is_homework=*/false, languages());
         for (std::size_t word = 0; word < model.size(); ++word) {
             player.demonstrate_step(model);
@@ -197,7 +197,7 @@ TEST(Challenges, report_a_model_answer_that_is_missing_or_impossible) {
 }
 
 TEST(Challenges, give_each_move_its_own_label_and_one_place) {
-    for (const practice::Exercise& exercise : challenges()) {
+    for (const app::Exercise& exercise : challenges()) {
         sim::Random random(1);
         Attempt attempt = start_of(exercise);
         app::MoveMenu menu;
@@ -258,7 +258,7 @@ TEST(Challenges, announce_a_dead_end_with_the_move_that_leads_into_it) {
 }
 
 TEST(Challenges, a_past_term_or_a_cast_vote_is_a_dead_end_without_a_search_and_gets_no_hint) {
-    const practice::Exercise& exercise = challenge_named("code-1");
+    const app::Exercise& exercise = challenge_named("code-1");
     for (const auto& [script, reason] : {std::pair{"timeout C, timeout C, C>A", "A has already voted in term 2"},
                                          {"timeout C, timeout C, timeout C", "C is past term 2"}}) {
         const ChallengePlayer player(exercise, answer_of(exercise, script), /*is_homework=*/false, languages());
@@ -270,7 +270,7 @@ TEST(Challenges, a_past_term_or_a_cast_vote_is_a_dead_end_without_a_search_and_g
 }
 
 TEST(Challenges, a_cast_vote_is_no_dead_end_if_the_node_can_vote_again) {
-    practice::Exercise exercise = challenge_named("code-1");
+    app::Exercise exercise = challenge_named("code-1");
     exercise.setup.config.options.disabled_rules = {raft::Rule::VoteOncePerTerm};
     const ChallengePlayer player(exercise, answer_of(exercise, "timeout C, timeout C, C>A"), /*is_homework=*/false,
                                  languages());
@@ -278,10 +278,10 @@ TEST(Challenges, a_cast_vote_is_no_dead_end_if_the_node_can_vote_again) {
 }
 
 TEST(Challenges, the_idea_says_to_start_again_once_a_move_is_made) {
-    const practice::Exercise& exercise = challenge_named("code-1");
+    const app::Exercise& exercise = challenge_named("code-1");
     for (const bool is_homework : {false, true}) {
         // In homework, marking a line of code ends the hints, so that case uses a challenge without code.
-        const practice::Exercise& task = is_homework ? challenge_named("split-the-vote") : exercise;
+        const app::Exercise& task = is_homework ? challenge_named("split-the-vote") : exercise;
         const auto note_after = [&](const std::string& script) {
             ChallengePlayer player(task, answer_of(task, script), is_homework, languages());
             player.ask_for_hint();
@@ -294,7 +294,7 @@ TEST(Challenges, the_idea_says_to_start_again_once_a_move_is_made) {
 }
 
 TEST(Challenges, a_dead_end_that_a_search_proves_replaces_the_idea) {
-    const practice::Exercise& exercise = challenge_named("split-the-vote");
+    const app::Exercise& exercise = challenge_named("split-the-vote");
     ChallengePlayer player(exercise, answer_of(exercise, "timeout A, timeout B, A>C, A>D"), /*is_homework=*/false,
                            languages());
     player.ask_for_hint();
@@ -305,7 +305,7 @@ TEST(Challenges, a_dead_end_that_a_search_proves_replaces_the_idea) {
 
 TEST(Challenges, a_long_search_for_a_hint_soon_suggests_starting_again) {
     // Both followers now store both entries, so no leader can lack one. The search cannot prove that.
-    const practice::Exercise& exercise = challenge_named("code-3");
+    const app::Exercise& exercise = challenge_named("code-3");
     ChallengePlayer player(exercise, answer_of(exercise, "A>B, A>C"), /*is_homework=*/false, languages());
     player.ask_for_hint();
     player.ask_for_hint();
@@ -319,7 +319,7 @@ TEST(Challenges, a_long_search_for_a_hint_soon_suggests_starting_again) {
 }
 
 TEST(Challenges, a_safe_entry_is_no_dead_end_if_the_members_may_change) {
-    practice::Exercise exercise = challenge_named("overwrite-an-entry");
+    app::Exercise exercise = challenge_named("overwrite-an-entry");
     exercise.setup.config = practice::cluster_with({{{1}}, {{1}}, {}});
     EXPECT_TRUE(practice::evident_dead_end(start_of(exercise)));
     std::get<lesson::Challenge>(exercise.task.what).moves.changes = true;
@@ -352,9 +352,9 @@ TEST(Challenges, a_finger_solves_figure_8_and_the_screen_says_why_e_won) {
     EXPECT_THAT(ui.program().screen_reader_text(),
                 AllOf(HasSubstr("Not quite"), HasSubstr("ends in term 3 and the voter’s in term 2"),
                       HasSubstr("Figure 2, RequestVote step 2")));
-    EXPECT_EQ(player_of(ui).answer(), (practice::Answer{"timeout E", "deliver 2", "deliver 4"}));
+    EXPECT_EQ(player_of(ui).answer(), (app::Answer{"timeout E", "deliver 2", "deliver 4"}));
     ui.click("menu.undo");
-    EXPECT_EQ(player_of(ui).answer(), practice::Answer{"timeout E"});
+    EXPECT_EQ(player_of(ui).answer(), app::Answer{"timeout E"});
     const float row_spacing = ui.rect_of("deliver 1")->y - row_of_a.y;
     ui.choose({"exchange 2", "quiz.yes", "exchange 1"});
     // Each exchange with a node stays in that node's row.
@@ -436,11 +436,11 @@ TEST(Challenges, a_hidden_mistake_must_be_provoked_and_then_named) {
 }
 
 TEST(Challenges, with_code_take_the_wrong_line_first_and_give_half_a_point_for_it) {
-    const auto exercise = std::ranges::find_if(challenges(), [](const practice::Exercise& candidate) {
+    const auto exercise = std::ranges::find_if(challenges(), [](const app::Exercise& candidate) {
         return !std::get<lesson::Challenge>(candidate.task.what).code.empty();
     });
     ASSERT_NE(exercise, challenges().end());
-    practice::Answer answer = hinted_answer(*exercise);
+    app::Answer answer = hinted_answer(*exercise);
     Interface ui({.page = "challenge=" + exercise->id});
     ui.click("line 1");
     EXPECT_THAT(ui.program().screen_reader_text(), HasSubstr("not in line 1"));
@@ -448,22 +448,22 @@ TEST(Challenges, with_code_take_the_wrong_line_first_and_give_half_a_point_for_i
     for (const std::string& word : answer)
         click_move(ui, word);
     EXPECT_EQ(player_of(ui).rating(), Rating::Solved);
-    EXPECT_EQ(practice::mark({}, *exercise, "", player_of(ui).answer()).score, 1);
-    EXPECT_EQ(practice::mark({}, *exercise, "", {answer.front()}).score, 0.5);
+    EXPECT_EQ(app::mark_task({}, *exercise, "", player_of(ui).answer()).score, 1);
+    EXPECT_EQ(app::mark_task({}, *exercise, "", {answer.front()}).score, 0.5);
     answer.front() = "line 1";
-    EXPECT_EQ(practice::mark({}, *exercise, "", answer).score, 0.5);
+    EXPECT_EQ(app::mark_task({}, *exercise, "", answer).score, 0.5);
     EXPECT_TRUE(ChallengePlayer(*exercise, answer, /*is_homework=*/true, languages()).is_finished())
         << "homework takes any line";
 }
 
 TEST(Challenges, with_code_accept_every_line_that_repairs_it) {
-    const practice::Exercise& exercise = challenge_named("code-4");
-    practice::Answer answer = hinted_answer(exercise);
+    const app::Exercise& exercise = challenge_named("code-4");
+    app::Answer answer = hinted_answer(exercise);
     for (std::size_t line = 1; line <= 10; ++line) {
         SCOPED_TRACE(line);
         const bool repairs = line == 5 || line == 8 || line == 10;
-        answer.front() = practice::write_line(line);
-        EXPECT_EQ(practice::mark({}, exercise, "", answer).score, repairs ? 1 : 0.5);
+        answer.front() = app::write_line(line);
+        EXPECT_EQ(app::mark_task({}, exercise, "", answer).score, repairs ? 1 : 0.5);
         EXPECT_EQ(ChallengePlayer(exercise, answer, /*is_homework=*/false, languages()).rating(),
                   repairs ? Rating::AtPar : Rating::None);
     }

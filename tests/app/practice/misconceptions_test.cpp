@@ -187,7 +187,7 @@ std::vector<Belief> beliefs() {
 }
 
 std::vector<Quiz> round_after(const std::vector<Quiz>& round, const Student& student, std::uint32_t seed) {
-    practice::Answer answers;
+    app::Answer answers;
     for (const Quiz& quiz : round)
         answers.push_back(student.answer(quiz));
     return app::next_drill_round(round, answers, seed);
@@ -306,7 +306,7 @@ TEST(Misconceptions, each_has_a_text_and_leads_to_an_answer_that_the_question_of
                 EXPECT_TRUE(languages().get("en").catalog.contains("misconception." + std::string(row.id))) << row.id;
                 for (std::uint64_t seed = 0; seed < 5; ++seed) {
                     const Quiz quiz = app::question_exposing(case_id, {row}, seed);
-                    EXPECT_TRUE(practice::is_offered(quiz, row.answer(quiz))) << case_id << ' ' << row.id;
+                    EXPECT_TRUE(app::is_offered(quiz, row.answer(quiz))) << case_id << ' ' << row.id;
                 }
             }
         }

@@ -90,8 +90,8 @@ inline void save_as(Interface& ui, std::string_view button, const std::filesyste
 }
 
 // Returns the challenges that come with the program.
-inline const practice::Assignment& shipped_challenges() {
-    static const auto kChallenges = std::get<practice::Assignment>(app::load_challenges(assets()));
+inline const app::Assignment& shipped_challenges() {
+    static const auto kChallenges = std::get<app::Assignment>(app::load_challenges(assets()));
     return kChallenges;
 }
 
@@ -99,7 +99,7 @@ inline const practice::Assignment& shipped_challenges() {
 inline std::vector<std::string> cases_of_drill(std::string_view id) {
     const auto kind = std::ranges::find(lesson::kQuestionKinds, id) - lesson::kQuestionKinds.begin();
     if (kind == std::ssize(lesson::kQuestionKinds))
-        return std::ranges::find(shipped_challenges().exercises, id, &practice::Exercise::id)->task.cases;
+        return std::ranges::find(shipped_challenges().exercises, id, &app::Exercise::id)->task.cases;
     const std::vector<std::string_view> cases = practice::cases_of(static_cast<lesson::QuestionKind>(kind));
     return {cases.begin(), cases.end()};
 }

@@ -31,9 +31,9 @@ std::string_view answer_question(Interface& ui, bool correctly) {
 }
 
 TEST(ShippedQuestions, are_never_solved_by_the_first_choice_and_rarely_by_chance) {
-    const auto shipped = std::get<practice::Assignment>(app::load_challenges(assets()));
+    const auto shipped = std::get<app::Assignment>(app::load_challenges(assets()));
     int tasks = 0;
-    for (const practice::Exercise& exercise : shipped.exercises) {
+    for (const app::Exercise& exercise : shipped.exercises) {
         if (exercise.task.cases.empty()) continue;
         ++tasks;
         for (std::uint32_t restarts = 0; restarts < 10; ++restarts) {
@@ -67,7 +67,7 @@ TEST(Questions, a_second_try_has_other_answers_and_a_reload_resumes_it) {
     };
     {
         Interface ui({.folder = folder.path(), .page = "challenge=grant-a-vote"});
-        const practice::Answer first = solve(ui);
+        const app::Answer first = solve(ui);
         ui.click("practice.restart");
         EXPECT_NE(solve(ui), first);
     }
@@ -280,7 +280,7 @@ TEST(Questions, the_editor_spreads_them_from_easy_to_hard) {
     ui.click("teacher.try");
     ASSERT_TRUE(practice_helpers::is_on<app::AssignmentScreen>(ui));
     std::vector<std::string> cases;
-    for (const practice::Exercise& exercise :
+    for (const app::Exercise& exercise :
          practice_helpers::screen_as<app::AssignmentScreen>(ui).work().assignment().exercises)
         cases.push_back(exercise.task.cases.at(0));
     EXPECT_THAT(cases, testing::ElementsAre("one-leader", "term-order", "with-conflicts", "on-majority", "figure-8"));

@@ -17,7 +17,7 @@ std::string homework_file(const std::string& folder, const std::string& name) {
 void begin_homework(Interface& ui, const std::string& folder, std::string_view student) {
     const auto loaded =
         app::read_assignment(read_text_file(homework_file(folder, "assignment.json")), shipped_challenges());
-    ui.apply(app::OpenPastedText{app::student_copy(std::get<practice::Assignment>(loaded))});
+    ui.apply(app::OpenPastedText{app::student_copy(std::get<app::Assignment>(loaded))});
     fill_field(ui, "student", student);
     ui.press("Enter");
     if (ui.exists("sign_in.own")) ui.click("sign_in.own");
@@ -243,7 +243,7 @@ TEST(DroppedFile, two_classes_find_their_assignments_in_any_order) {
             wait_until_idle(ui);
             const app::Marking& marking = screen_as<app::MarksScreen>(ui).marking();
             EXPECT_FALSE(marking.rows().empty());
-            for (const app::MarkRow& row : marking.rows()) {
+            for (const app::HandInRow& row : marking.rows()) {
                 EXPECT_EQ(row.hand_in.fingerprint, marking.assignment()->fingerprint);
             }
         }

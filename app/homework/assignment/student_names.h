@@ -4,7 +4,10 @@
 #include <string>
 #include <string_view>
 
-namespace practice::inline abi {
+namespace app {
+
+// Removes spaces, and converts ASCII letters to lower case.
+std::string normalized_student(std::string_view name);
 
 // Removes spaces, and folds the case of Latin, Greek, Cyrillic and Armenian letters. Variants depend on the result, so
 // it must never change, which rules out a Unicode library.
@@ -17,4 +20,4 @@ std::string name_key(std::string_view name);
 // Returns whether one name has all words of the other, in any order. They may be joined, as in "familygiven".
 bool names_agree(std::string_view a, std::string_view b);
 
-} // namespace practice::inline abi
+} // namespace app

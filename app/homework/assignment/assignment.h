@@ -11,7 +11,7 @@
 #include "raft/lesson/lesson.h"
 #include "raft/practice/quiz.h"
 
-namespace practice::inline abi {
+namespace app {
 
 // A task, with the text of its step and the world and title of its chapter.
 struct Exercise {
@@ -41,9 +41,6 @@ struct Assignment {
     bool has_stored_identity() const { return !settings.id.empty() || !settings.fingerprint.empty(); }
 };
 
-// Variants and hand-ins depend on this hash, so it must never change.
-std::uint64_t hash_of_text(std::uint64_t hash, std::string_view text);
-
 bool has_tasks(const lesson::Lesson& lesson);
 
 // `shipped` has the exercises that the lesson may refer to by id. Every step must be a task.
@@ -62,27 +59,13 @@ std::string write_suspect(raft::Mistake mistake);
 std::string write_line(std::size_t line);
 std::optional<std::size_t> read_line(const lesson::Challenge& challenge, std::string_view text);
 
-// Removes spaces, and converts ASCII letters to lower case.
-std::string normalized_student(std::string_view name);
-
 // Returns the name as it seeds the variant, which ignores spacing and letter case. An assignment without an id ignores
 // the case of ASCII letters only, so that it keeps its existing variants.
 std::string variant_name(const Assignment& assignment, std::string_view student);
 
-// Returns the student's variant of an exercise; empty for a challenge.
-std::vector<Quiz> quizzes_of(const Assignment& assignment, const Exercise& exercise, std::string_view student);
-// Returns the variant after the student has started again this many times. Only a task with cases changes, and never in
-// homework.
-std::vector<Quiz> quizzes_of(const Assignment& assignment, const Exercise& exercise, std::string_view student,
-                             std::uint32_t restarts);
+// Returns the student's variant of an exercise, after the student has started again `restarts` times; empty for a
+// challenge. Restarts change only a task with cases, and never in homework.
+std::vector<practice::Quiz> quizzes_of(const Assignment& assignment, const Exercise& exercise, std::string_view student,
+                                       std::uint32_t restarts = 0);
 
-struct Mark {
-    double score = 0;              // from 0 to 1
-    bool has_illegal_move = false; // the score is then 0
-    std::size_t move_count = 0;    // of a challenge
-};
-
-// Computes the mark by replaying the answer, so a hand-in cannot claim a score.
-Mark mark(const Assignment& assignment, const Exercise& exercise, std::string_view student, const Answer& answer);
-
-} // namespace practice::inline abi
+} // namespace app

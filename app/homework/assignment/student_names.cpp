@@ -1,13 +1,12 @@
-#include "raft/practice/student_names.h"
+#include "app/homework/assignment/student_names.h"
 
 #include <algorithm>
 #include <array>
 
 #include "raft/core/utf8.h"
 #include "raft/file/text/typed_text.h"
-#include "raft/practice/assignment.h"
 
-namespace practice::inline abi {
+namespace app {
 namespace {
 
 // A range of capital letters.
@@ -82,6 +81,12 @@ bool has_words_of(const std::vector<std::string>& name, const std::vector<std::s
 
 } // namespace
 
+std::string normalized_student(std::string_view name) {
+    std::string normalized = file::normalize_name(name);
+    std::erase_if(normalized, [](char c) { return static_cast<unsigned char>(c) <= ' '; });
+    return normalized;
+}
+
 std::string folded_name(std::string_view name) {
     const std::string normalized = normalized_student(name);
     std::string result;
@@ -108,4 +113,4 @@ bool names_agree(std::string_view a, std::string_view b) {
     return name_key(a) == name_key(b) || has_words_of(first, second) || has_words_of(second, first);
 }
 
-} // namespace practice::inline abi
+} // namespace app

@@ -1,13 +1,13 @@
-#include "raft/practice/class_marks.h"
+#include "app/homework/assignment/class_marks.h"
 
 #include <algorithm>
 #include <cmath>
 #include <map>
 #include <tuple>
 
-#include "raft/practice/student_names.h"
+#include "app/homework/assignment/student_names.h"
 
-namespace practice::inline abi {
+namespace app {
 namespace {
 
 bool has_digit(std::string_view text) {
@@ -248,4 +248,4 @@ TaskSummary summarize_task(std::span<const HandInRow> rows, std::size_t task) {
     return summary;
 }
 
-} // namespace practice::inline abi
+} // namespace app

@@ -4,9 +4,9 @@
 #include <tuple>
 #include <vector>
 
-#include "raft/practice/assignment.h"
+#include "app/homework/assignment/assignment.h"
 
-namespace practice::inline abi {
+namespace app {
 
 enum class TaskOutcome : std::uint8_t {
     Right,
@@ -44,6 +44,6 @@ TaskMark mark_task(const Assignment& assignment, const Exercise& exercise, std::
                    const Answer& answer);
 
 // Returns whether the question offers this answer. A hand-in may contain any text.
-bool is_offered(const Quiz& quiz, const std::string& given);
+bool is_offered(const practice::Quiz& quiz, const std::string& given);
 
-} // namespace practice::inline abi
+} // namespace app

@@ -1,17 +1,17 @@
-#include "raft/practice/hand_in.h"
+#include "app/homework/assignment/hand_in.h"
 
 #include <algorithm>
-#include <cmath>
 #include <nlohmann/json.hpp>
 
+#include "app/system/text_hash.h"
+#include "app/homework/assignment/student_names.h"
 #include "raft/file/text/base64.h"
 #include "raft/file/text/field.h"
 #include "raft/file/text/json_writer.h"
 #include "raft/file/text/text_encoding.h"
 #include "raft/file/text/typed_text.h"
-#include "raft/practice/class_marks.h"
 
-namespace practice::inline abi {
+namespace app {
 namespace {
 
 constexpr std::string_view kMarker = "raftarium-answers:";
@@ -179,22 +179,4 @@ std::vector<std::optional<HandIn>> read_hand_ins(std::string_view text) {
     return hand_ins;
 }
 
-std::vector<MarkRow> mark_all(const Assignment& assignment, std::span<const Submission> submissions) {
-    std::vector<HandInRow> rows;
-    for (const auto& [file, text] : submissions)
-        add_rows({.file = file}, text, rows);
-    for (HandInRow& row : rows)
-        mark_row(assignment, row);
-    compare_rows(rows);
-    std::vector<MarkRow> result;
-    for (const HandInRow& row : rows) {
-        MarkRow& added = result.emplace_back(MarkRow{row.hand_in.student, row.file, MarkRow::Status::Foreign});
-        if (row.status == HandInStatus::TaskChanged) continue; // MarkRow has no such status, so it stays Foreign
-        added.status = static_cast<MarkRow::Status>(row.status);
-        for (const TaskMark& task : row.tasks)
-            added.percents.push_back(static_cast<int>(std::lround(100 * task.score)));
-    }
-    return result;
-}
-
-} // namespace practice::inline abi
+} // namespace app

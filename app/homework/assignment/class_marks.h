@@ -4,10 +4,10 @@
 #include <optional>
 #include <set>
 
-#include "raft/practice/hand_in.h"
-#include "raft/practice/task_mark.h"
+#include "app/homework/assignment/hand_in.h"
+#include "app/homework/assignment/task_mark.h"
 
-namespace practice::inline abi {
+namespace app {
 
 // Who has handed in, according to a learning platform. Each text may be empty.
 struct Account {
@@ -20,7 +20,6 @@ struct Account {
     std::string key() const { return platform + ' ' + id; }
 };
 
-// The first eight values must match MarkRow::Status in hand_in.h, because mark_all casts between the two.
 enum class HandInStatus : std::uint8_t {
     Marked,
     IllegalMove,
@@ -120,4 +119,4 @@ struct TaskSummary {
 };
 TaskSummary summarize_task(std::span<const HandInRow> rows, std::size_t task);
 
-} // namespace practice::inline abi
+} // namespace app

@@ -1,22 +1,21 @@
-#include "raft/practice/assignment.h"
+#include "app/homework/assignment/assignment.h"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "app/homework/assignment/student_names.h"
+#include "app/system/text_hash.h"
 #include "raft/core/join.h"
-#include "raft/explore/tables.h"
 #include "raft/file/text/typed_text.h"
 #include "raft/practice/attempt.h"
 #include "raft/practice/question_cases.h"
-#include "raft/practice/student_names.h"
-#include "raft/practice/task_mark.h"
 
-namespace practice::inline abi {
+namespace app {
 namespace {
 
 std::optional<file::Problem> unknown_case(const lesson::Task& task, const std::string& location) {
     for (std::size_t i = 0; i < task.cases.size(); ++i) {
-        const std::vector<std::string_view> known = cases_of(std::get<lesson::QuestionKind>(task.what));
+        const std::vector<std::string_view> known = practice::cases_of(std::get<lesson::QuestionKind>(task.what));
         if (std::ranges::count(known, task.cases[i]) > 0) continue;
         const std::string message =
             "is \"" + file::printable(task.cases[i]) + "\", expected one of " + raft::join(known, ", ");
@@ -31,9 +30,9 @@ std::optional<std::string> defect_of(const Exercise& exercise, const lesson::Cha
     };
     if (!challenge.suspects.empty() && std::ranges::count_if(challenge.suspects, is_made) != 1)
         return "has suspects of which its world does not make exactly one, expected one";
-    const Attempt start(challenge, exercise.setup);
+    const practice::Attempt start(challenge, exercise.setup);
     if (start.is_solved()) return "is solved before the first move, expected a goal that takes moves";
-    const auto solution = solve(start);
+    const auto solution = practice::solve(start);
     if (!solution) return "has no solution that the explorer finds, expected a goal that the allowed moves reach";
     const std::size_t moves = solution->move_count;
     if (moves <= challenge.par) return std::nullopt;
@@ -73,12 +72,6 @@ bool lacks_needed_line(const lesson::Lesson& lesson, const lesson::Task& task) {
 }
 
 } // namespace
-
-std::uint64_t hash_of_text(std::uint64_t hash, std::string_view text) {
-    for (const char c : text)
-        hash = explore::hash_of(hash, static_cast<unsigned char>(c));
-    return explore::hash_of(hash, text.size());
-}
 
 bool has_tasks(const lesson::Lesson& lesson) {
     return std::ranges::any_of(lesson.chapters, [](const lesson::Chapter& chapter) {
@@ -169,24 +162,16 @@ std::optional<std::size_t> read_line(const lesson::Challenge& challenge, std::st
     return std::nullopt;
 }
 
-std::string normalized_student(std::string_view name) {
-    std::string normalized = file::normalize_name(name);
-    std::erase_if(normalized, [](char c) { return static_cast<unsigned char>(c) <= ' '; });
-    return normalized;
-}
-
 std::string variant_name(const Assignment& assignment, std::string_view student) {
     return assignment.settings.id.empty() ? normalized_student(student) : folded_name(student);
 }
 
-std::vector<Quiz> quizzes_of(const Assignment& assignment, const Exercise& exercise, std::string_view student) {
-    return quizzes_of(assignment, exercise, student, 0);
-}
-
-std::vector<Quiz> quizzes_of(const Assignment& assignment, const Exercise& exercise, std::string_view student,
-                             std::uint32_t restarts) {
-    if (const auto* decisions = std::get_if<lesson::Decisions>(&exercise.task.what))
-        return quizzes_of(*decisions, Attempt({}, exercise.setup).world().servers[decisions->node].node);
+std::vector<practice::Quiz> quizzes_of(const Assignment& assignment, const Exercise& exercise, std::string_view student,
+                                       std::uint32_t restarts) {
+    if (const auto* decisions = std::get_if<lesson::Decisions>(&exercise.task.what)) {
+        const practice::Attempt start({}, exercise.setup);
+        return practice::quizzes_of(*decisions, start.world().servers[decisions->node].node);
+    }
     const auto* kind = std::get_if<lesson::QuestionKind>(&exercise.task.what);
     if (kind == nullptr) return {};
     const std::vector<std::string>& cases = exercise.task.cases;
@@ -195,12 +180,7 @@ std::vector<Quiz> quizzes_of(const Assignment& assignment, const Exercise& exerc
     const bool is_practice_with_cases = !cases.empty() && !assignment.is_homework;
     std::uint64_t seed = is_practice_with_cases ? restarts : hash_of_text(0, assignment.fingerprint);
     seed = hash_of_text(hash_of_text(seed, exercise.id), variant_name(assignment, student));
-    return cases.empty() ? generate_quizzes(*kind, seed) : quizzes_of_cases(cases, seed);
+    return cases.empty() ? practice::generate_quizzes(*kind, seed) : practice::quizzes_of_cases(cases, seed);
 }
 
-Mark mark(const Assignment& assignment, const Exercise& exercise, std::string_view student, const Answer& answer) {
-    const TaskMark result = mark_task(assignment, exercise, student, answer);
-    return {result.score, result.outcome == TaskOutcome::Illegal, result.move_count};
-}
-
-} // namespace practice::inline abi
+} // namespace app

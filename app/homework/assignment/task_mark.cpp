@@ -1,11 +1,11 @@
-#include "raft/practice/task_mark.h"
+#include "app/homework/assignment/task_mark.h"
 
 #include <algorithm>
 #include <cstdlib>
 
 #include "raft/practice/attempt.h"
 
-namespace practice::inline abi {
+namespace app {
 namespace {
 
 using enum WrongAnswer::Kind;
@@ -23,7 +23,7 @@ TaskMark with_outcome(TaskMark mark) {
 
 TaskMark mark_challenge(const Exercise& exercise, const lesson::Challenge& challenge, const Answer& answer) {
     TaskMark mark;
-    Attempt attempt(challenge, exercise.setup);
+    practice::Attempt attempt(challenge, exercise.setup);
     bool has_named_mistake = challenge.suspects.empty();
     // In earlier versions, a stale read did not solve a challenge that starts with logs. Their hand-ins may therefore
     // have further moves after the challenge is solved.
@@ -52,10 +52,10 @@ TaskMark mark_challenge(const Exercise& exercise, const lesson::Challenge& chall
     return with_outcome(std::move(mark));
 }
 
-WrongAnswer wrong_answer(const Quiz& quiz, const std::string& given) {
+WrongAnswer wrong_answer(const practice::Quiz& quiz, const std::string& given) {
     if (given == "yes") return {Yes};
     if (given == "no") return {No};
-    if (quiz.kind == Quiz::Kind::Electable) {
+    if (quiz.kind == practice::Quiz::Kind::Electable) {
         const bool has_extra_node = given.find_first_not_of(quiz.correct) != std::string::npos;
         return {has_extra_node ? ExtraNode : MissingNode};
     }
@@ -63,7 +63,7 @@ WrongAnswer wrong_answer(const Quiz& quiz, const std::string& given) {
     return {difference > 0 ? TooHigh : TooLow, std::abs(difference)};
 }
 
-TaskMark mark_questions(const std::vector<Quiz>& quizzes, const Answer& answer) {
+TaskMark mark_questions(const std::vector<practice::Quiz>& quizzes, const Answer& answer) {
     if (answer.size() > quizzes.size()) return {TaskOutcome::Illegal};
     // Deselecting every node of a set leaves an empty word.
     if (std::ranges::all_of(answer, &std::string::empty)) return {};
@@ -90,8 +90,8 @@ TaskMark mark_task(const Assignment& assignment, const Exercise& exercise, std::
     return mark_questions(quizzes_of(assignment, exercise, student), answer);
 }
 
-bool is_offered(const Quiz& quiz, const std::string& given) {
-    if (quiz.kind != Quiz::Kind::Electable) return std::ranges::count(quiz.choices, given) > 0;
+bool is_offered(const practice::Quiz& quiz, const std::string& given) {
+    if (quiz.kind != practice::Quiz::Kind::Electable) return std::ranges::count(quiz.choices, given) > 0;
     // A set of nodes has their letters in the order of the choices.
     std::string_view rest = given;
     for (const std::string& node : quiz.choices) {
@@ -100,4 +100,4 @@ bool is_offered(const Quiz& quiz, const std::string& given) {
     return !given.empty() && rest.empty();
 }
 
-} // namespace practice::inline abi
+} // namespace app

@@ -1,22 +1,23 @@
 // Tasks, hand-ins and marks.
-#include "raft/practice/assignment.h"
+#include "app/homework/assignment/assignment.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <map>
 #include <set>
 
+#include "app/homework/assignment/class_marks.h"
+#include "app/homework/assignment/hand_in.h"
 #include "raft/lesson/lesson_json.h"
 #include "raft/practice/attempt.h"
-#include "raft/practice/class_marks.h"
-#include "raft/practice/hand_in.h"
 
-namespace practice {
+namespace app_tests::assignment_test {
 namespace {
 
-using Status = MarkRow::Status;
+using namespace app;
 
-std::variant<Assignment, file::Problem> read_assignment(const std::string& steps, const std::string& title = "Week 1") {
+std::variant<Assignment, file::Problem> assignment_with(const std::string& steps, const std::string& title = "Week 1") {
     const auto lesson = lesson::read_lesson(
         R"({"raftarium": 1, "languages": ["en"], "homework": true, "title": {"en": ")" + title +
             R"("}, "chapters": [{"id": "c", "title": {"en": "C"}, "world": {"nodes": 3}, "beats": [)" + steps + "]}]}",
@@ -33,7 +34,7 @@ std::string challenge(const std::string& goal, int par, const std::string& moves
 
 // Has two tasks of one point each: "elect" (make B the leader) and "who" (which nodes can be elected?).
 Assignment homework(const std::string& title = "Week 1") {
-    return std::get<Assignment>(read_assignment(
+    return std::get<Assignment>(assignment_with(
         challenge(R"({"leader": "B"})", 3) + R"(, {"id": "who", "task": {"question": "electable"}})", title));
 }
 
@@ -45,43 +46,43 @@ HandIn perfect_work(const Assignment& assignment, const std::string& student) {
              {"who", {quizzes_of(assignment, assignment.exercises[1], student).front().correct}}}};
 }
 
-std::string defect_of(const std::string& step) {
-    const std::vector<lesson::Defect> defects = defects_of(std::get<Assignment>(read_assignment(step)));
+std::string first_defect(const std::string& step) {
+    const std::vector<lesson::Defect> defects = defects_of(std::get<Assignment>(assignment_with(step)));
     return defects.empty() ? "" : defects.front().message;
 }
 
 TEST(Challenge, is_checked_for_a_solution_at_its_par) {
-    EXPECT_EQ(defect_of(challenge(R"({"leader": "B"})", 3)), "");
-    EXPECT_TRUE(defect_of(challenge(R"({"leader": "B"})", 2)).starts_with("has the par 2, expected at least 3"));
-    EXPECT_TRUE(defect_of(challenge(R"({"leader": "none"})", 1)).starts_with("is solved before the first move"));
-    EXPECT_TRUE(defect_of(challenge(R"({"leader": "B"})", 3, R"("write")")).starts_with("has no solution"));
+    EXPECT_EQ(first_defect(challenge(R"({"leader": "B"})", 3)), "");
+    EXPECT_TRUE(first_defect(challenge(R"({"leader": "B"})", 2)).starts_with("has the par 2, expected at least 3"));
+    EXPECT_TRUE(first_defect(challenge(R"({"leader": "none"})", 1)).starts_with("is solved before the first move"));
+    EXPECT_TRUE(first_defect(challenge(R"({"leader": "B"})", 3, R"("write")")).starts_with("has no solution"));
 }
 
 TEST(Challenge, is_solved_from_where_the_student_stands) {
     const Exercise exercise = homework().exercises[0];
-    Attempt attempt(std::get<lesson::Challenge>(exercise.task.what), exercise.setup);
+    practice::Attempt attempt(std::get<lesson::Challenge>(exercise.task.what), exercise.setup);
     // A sends the vote requests 0 and 1, and B sends 2 and 3. Those that they send to each other are dropped.
     for (const char* move : {"timeout A", "drop 0", "timeout B", "drop 2"})
         ASSERT_TRUE(attempt.play(move)) << move;
     EXPECT_EQ(attempt.move_count(), 2U); // dropping a message does not count as a move
-    const std::optional<Solution> rest = solve(attempt);
+    const std::optional<practice::Solution> rest = practice::solve(attempt);
     ASSERT_TRUE(rest);
     EXPECT_EQ(rest->moves, (Answer{"deliver 3", "deliver 4"})); // B's request to C, and C's vote
 }
 
 TEST(Assignment, refuses_a_step_without_a_task_and_an_unknown_challenge) {
     EXPECT_EQ(std::get<file::Problem>(
-                  read_assignment(challenge(R"({"leader": "B"})", 3) + R"(, {"id": "talk", "text": {"en": "T"}})"))
+                  assignment_with(challenge(R"({"leader": "B"})", 3) + R"(, {"id": "talk", "text": {"en": "T"}})"))
                   .location,
               "step 2 'talk': task");
-    EXPECT_EQ(std::get<file::Problem>(read_assignment(R"({"id": "x", "task": {"challenge": "unknown"}})")).location,
+    EXPECT_EQ(std::get<file::Problem>(assignment_with(R"({"id": "x", "task": {"challenge": "unknown"}})")).location,
               "step 1 'x': task.challenge");
 }
 
 TEST(Variant, depends_on_the_student_but_not_on_letter_case_or_spacing) {
     const Assignment assignment = homework();
     const auto logs_for = [&](std::string_view student) {
-        return write_logs(quizzes_of(assignment, assignment.exercises[1], student).front().logs);
+        return practice::write_logs(quizzes_of(assignment, assignment.exercises[1], student).front().logs);
     };
     EXPECT_EQ(logs_for("Student One"), logs_for("  student  ONE"));
     std::set<std::string> variants;
@@ -92,19 +93,58 @@ TEST(Variant, depends_on_the_student_but_not_on_letter_case_or_spacing) {
 
 // Simple guesses fail: a node with the longest log cannot be elected, impossible logs have no obvious defect, and both
 // "yes" and "no" are common.
+std::variant<Assignment, file::Problem> homework_with(const std::string& task) {
+    return assignment_with(R"({"id": "q", "task": )" + task + "}");
+}
+
+// The seeds of a class are hashes of names, while tests/practice tries consecutive ones.
+TEST(Variant, a_class_gets_balanced_answers_too) {
+    constexpr int kStudents = 400;
+    for (const auto& [task, max_percent] : {std::pair{R"({"question": "repair", "cases": ["short-log"]})", 30},
+                                            {R"({"question": "reply", "cases": ["vote-term"]})", 55}}) {
+        const auto assignment = std::get<Assignment>(homework_with(task));
+        std::map<std::string, int> counts;
+        for (int student = 0; student < kStudents; ++student)
+            ++counts[quizzes_of(assignment, assignment.exercises[0], std::to_string(student)).at(0).correct];
+        for (const auto& [answer, count] : counts)
+            EXPECT_LE(100 * count, max_percent * kStudents) << answer;
+    }
+}
+
+TEST(Variant, the_task_chooses_the_case_and_the_student_the_numbers) {
+    const auto assignment = std::get<Assignment>(homework_with(R"({"question": "safe", "cases": ["figure-8"]})"));
+    std::set<std::string> variants;
+    for (const char* student : {"1", "2", "3"}) {
+        const practice::Quiz quiz = quizzes_of(assignment, assignment.exercises[0], student).at(0);
+        EXPECT_EQ(quiz.case_id, "figure-8");
+        EXPECT_EQ(quizzes_of(assignment, assignment.exercises[0], student, 1).at(0).logs, quiz.logs);
+        variants.insert(practice::write_logs(quiz.logs));
+    }
+    EXPECT_EQ(variants.size(), 3U);
+    EXPECT_NE(assignment.fingerprint, std::get<Assignment>(homework_with(R"({"question": "safe"})")).fingerprint);
+}
+
+TEST(Variant, a_file_must_name_cases_of_its_kind) {
+    const auto problem = std::get<file::Problem>(homework_with(R"({"question": "safe", "cases": ["election"]})"));
+    EXPECT_EQ(problem.location, "step 1 'q': task.cases[0]");
+    EXPECT_EQ(problem.message, R"(is "election", expected one of on-majority, with-conflicts, figure-8)");
+    EXPECT_TRUE(std::holds_alternative<file::Problem>(homework_with(R"({"question": "safe", "cases": []})")));
+}
+
 TEST(GeneratedQuestion, needs_thought) {
     std::multiset<std::string> answers;
     for (std::uint64_t seed = 1; seed <= 20; ++seed) {
-        const Quiz electable = generate_quizzes(lesson::QuestionKind::Electable, seed).front();
-        const std::size_t longest =
-            std::ranges::max(electable.logs, {}, [](const LogRow& row) { return row.terms.size(); }).terms.size();
+        const practice::Quiz electable = practice::generate_quizzes(lesson::QuestionKind::Electable, seed).front();
+        const std::size_t longest = std::ranges::max(electable.logs, {}, [](const practice::LogRow& row) {
+                                        return row.terms.size();
+                                    }).terms.size();
         bool has_longest_loser = false;
-        for (NodeId node = 0; node < electable.logs.size(); ++node)
+        for (raft::NodeId node = 0; node < electable.logs.size(); ++node)
             has_longest_loser |= electable.logs[node].terms.size() == longest &&
                                  electable.correct.find(raft::name_of(node)) == std::string::npos;
         EXPECT_TRUE(has_longest_loser) << seed;
 
-        const Quiz possible = generate_quizzes(lesson::QuestionKind::Possible, seed).front();
+        const practice::Quiz possible = practice::generate_quizzes(lesson::QuestionKind::Possible, seed).front();
         EXPECT_FALSE(plain_obstacle(possible.logs)) << seed;
         EXPECT_EQ(possibility_of(possible.logs).is_possible(), possible.correct == "yes") << seed;
         answers.insert(possible.correct);
@@ -178,7 +218,7 @@ TEST(Marks, report_a_task_that_has_changed_but_not_a_new_text_or_par) {
         HandInRow row{.hand_in = perfect_work(given, "1")};
         row.hand_in.digests = {given.exercises[0].digest, given.exercises[1].digest};
         row.hand_in = read_hand_ins(write_hand_in(row.hand_in)).at(0).value();
-        const auto edited = std::get<Assignment>(read_assignment(replaced(steps, from, to)));
+        const auto edited = std::get<Assignment>(assignment_with(replaced(steps, from, to)));
         mark_row(edited, row);
         EXPECT_EQ(row.status, total_points(edited, row) ? HandInStatus::Marked : HandInStatus::TaskChanged);
         return total_points(edited, row);
@@ -213,38 +253,51 @@ TEST(Marks, name_the_commonest_error_across_variants_and_leave_different_totals_
     EXPECT_EQ(deciding_row(assignment, std::vector<const HandInRow*>{&rows[2], &rows[3]}), nullptr);
 }
 
+// Marks each file, given by its name and its text, and compares the rows.
+std::vector<HandInRow> marked_rows(const Assignment& assignment,
+                                   const std::vector<std::pair<std::string, std::string>>& files) {
+    std::vector<HandInRow> rows;
+    for (const auto& [file, text] : files)
+        add_rows({.file = file}, text, rows);
+    for (HandInRow& row : rows)
+        mark_row(assignment, row);
+    compare_rows(rows);
+    return rows;
+}
+
 TEST(Marks, come_from_playing_the_answers_again) {
     const Assignment assignment = homework();
     const auto row_of = [&](const HandIn& hand_in) {
-        return mark_all(assignment, {{Submission{"f", write_hand_in(hand_in)}}}).front();
+        return marked_rows(assignment, {{"f", write_hand_in(hand_in)}}).front();
     };
     HandIn work = perfect_work(assignment, "1");
-    EXPECT_EQ(row_of(work).percents, (std::vector{100, 100}));
+    EXPECT_EQ(total_points(assignment, row_of(work)), 200);
     work.answers["elect"].pop_back();
     work.answers["who"] = {"ABCDE"};
-    EXPECT_EQ(row_of(work).percents, (std::vector{0, 0}));
-    EXPECT_EQ(row_of(work).status, Status::Marked);
+    EXPECT_EQ(total_points(assignment, row_of(work)), 0);
+    EXPECT_EQ(row_of(work).status, HandInStatus::Marked);
     // The challenge does not allow crashes.
     work.answers["elect"] = {"crash A", "timeout B", "deliver 0", "deliver 2"};
-    EXPECT_EQ(row_of(work).status, Status::IllegalMove);
-    EXPECT_EQ(row_of(work).percents.front(), 0);
+    EXPECT_EQ(row_of(work).status, HandInStatus::IllegalMove);
+    EXPECT_EQ(row_of(work).tasks.front().score, 0);
 }
 
 TEST(Marks, have_a_row_for_every_bad_file) {
     const Assignment assignment = homework();
     const std::string first = write_hand_in(perfect_work(assignment, "1"));
-    const std::vector<Submission> files{{"notes", "hello"},
-                                        {"cut", first.substr(0, 60)},
-                                        {"a", first},
-                                        {"copy", first},
-                                        {"b", write_hand_in(perfect_work(assignment, "2"))},
-                                        {"b again", write_hand_in({"2", assignment.fingerprint, {}})},
-                                        {"other", write_hand_in(perfect_work(homework("Week 2"), "3"))},
-                                        {"zip", "PK\3\4"}};
-    std::vector<Status> statuses;
-    for (const MarkRow& row : mark_all(assignment, files))
+    const std::vector<std::pair<std::string, std::string>> files{
+        {"notes", "hello"},
+        {"cut", first.substr(0, 60)},
+        {"a", first},
+        {"copy", first},
+        {"b", write_hand_in(perfect_work(assignment, "2"))},
+        {"b again", write_hand_in({"2", assignment.fingerprint, {}})},
+        {"other", write_hand_in(perfect_work(homework("Week 2"), "3"))},
+        {"zip", "PK\3\4"}};
+    std::vector<HandInStatus> statuses;
+    for (const HandInRow& row : marked_rows(assignment, files))
         statuses.push_back(row.status);
-    using enum MarkRow::Status;
+    using enum HandInStatus;
     // The rows are sorted by student: 1 ("a", "copy"), 2 ("b", "b again") and 3 ("other"). The files without a student
     // come last ("notes", "cut", "zip").
     EXPECT_EQ(statuses,
@@ -255,12 +308,12 @@ TEST(Marking, accepts_moves_after_a_stale_read_in_a_challenge_that_starts_with_l
     // The challenge has no goals, so any violation solves it. The mistake below makes a stale read possible.
     const lesson::Challenge challenge{.moves = {.timeouts = true, .writes = true}};
     Exercise exercise{.task = {challenge}};
-    exercise.setup.config = cluster_with({{{1}}, {{1}}, {{1}}}); // three nodes, each with one entry of term 1
+    exercise.setup.config = practice::cluster_with({{{1}}, {{1}}, {{1}}}); // three nodes, each with one entry of term 1
     exercise.setup.config.options.mistakes = {raft::Mistake::LeaderReadsLocally};
-    Answer answer = solve(Attempt(challenge, exercise.setup)).value().moves;
+    Answer answer = practice::solve(practice::Attempt(challenge, exercise.setup)).value().moves;
     answer.emplace_back("timeout A"); // an extra move after the solution
-    EXPECT_EQ(mark({}, exercise, "", answer).score, 1);
+    EXPECT_EQ(mark_task({}, exercise, "", answer).score, 1);
 }
 
 } // namespace
-} // namespace practice
+} // namespace app_tests::assignment_test
