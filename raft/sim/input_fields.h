@@ -32,8 +32,7 @@ Bounded(Integer&, std::int64_t, std::int64_t) -> Bounded<Integer>;
 template <class Integer>
 Bounded(Integer&, std::int64_t, std::int64_t, bool) -> Bounded<Integer>;
 
-// Each kind of input has a specialization with its name in files (kName), the oldest version of the scenario format
-// that has it (kFormat), and its fields (each_field).
+// Each kind of input has a specialization with its name in files (kName) and its fields (each_field).
 template <class>
 struct InputSchema;
 
@@ -65,12 +64,10 @@ struct MessageFields {
 template <>
 struct InputSchema<Kill> : NodeFields {
     static constexpr std::string_view kName = "kill";
-    static constexpr int kFormat = 1;
 };
 template <>
 struct InputSchema<Restart> {
     static constexpr std::string_view kName = "restart";
-    static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [node, fault, count] = input;
         visit("node", node);
@@ -81,64 +78,52 @@ struct InputSchema<Restart> {
 template <>
 struct InputSchema<Pause> : NodeFields {
     static constexpr std::string_view kName = "pause";
-    static constexpr int kFormat = 1;
 };
 template <>
 struct InputSchema<Resume> : NodeFields {
     static constexpr std::string_view kName = "resume";
-    static constexpr int kFormat = 1;
 };
 template <>
 struct InputSchema<FireTimer> : NodeFields {
     static constexpr std::string_view kName = "timeout";
-    static constexpr int kFormat = 1;
 };
 template <>
 struct InputSchema<EndWrite> : NodeFields {
     static constexpr std::string_view kName = "written";
-    static constexpr int kFormat = 1;
 };
 template <>
 struct InputSchema<TakeSnapshot> : NodeFields {
     static constexpr std::string_view kName = "snapshot";
-    static constexpr int kFormat = 5;
 };
 template <>
 struct InputSchema<Isolate> : NodeFields {
     static constexpr std::string_view kName = "isolate";
-    static constexpr int kFormat = 1;
 };
 template <>
 struct InputSchema<Cut> : LinkFields {
     static constexpr std::string_view kName = "cut";
-    static constexpr int kFormat = 1;
 };
 template <>
 struct InputSchema<RestoreLink> : LinkFields {
     static constexpr std::string_view kName = "mend";
-    static constexpr int kFormat = 1;
 };
 template <>
 struct InputSchema<Deliver> : MessageFields {
     static constexpr std::string_view kName = "deliver";
-    static constexpr int kFormat = 1;
 };
 template <>
 struct InputSchema<Drop> : MessageFields {
     static constexpr std::string_view kName = "drop";
-    static constexpr int kFormat = 1;
 };
 
 template <>
 struct InputSchema<Copy> : MessageFields {
     static constexpr std::string_view kName = "copy";
-    static constexpr int kFormat = 1;
 };
 
 template <>
 struct InputSchema<Delay> {
     static constexpr std::string_view kName = "delay";
-    static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [message, by, oldest_on] = input;
         visit("message", message);
@@ -151,7 +136,6 @@ struct InputSchema<Delay> {
 template <>
 struct InputSchema<Partition> {
     static constexpr std::string_view kName = "partition";
-    static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [group] = input;
         visit("groups", group);
@@ -161,14 +145,12 @@ struct InputSchema<Partition> {
 template <>
 struct InputSchema<Heal> {
     static constexpr std::string_view kName = "heal";
-    static constexpr int kFormat = 1;
     static constexpr void each_field(auto&, auto&&) { static_assert(std::is_empty_v<Heal>); }
 };
 
 template <>
 struct InputSchema<Request> {
     static constexpr std::string_view kName = "request";
-    static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [client, to, command, retries, waits] = input;
         visit("client", client);
@@ -182,7 +164,6 @@ struct InputSchema<Request> {
 template <>
 struct InputSchema<Load> {
     static constexpr std::string_view kName = "load";
-    static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [client, per_second, to, command] = input;
         visit("client", client);
@@ -196,7 +177,6 @@ struct InputSchema<Load> {
 template <>
 struct InputSchema<Retry> {
     static constexpr std::string_view kName = "retry";
-    static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [client] = input;
         visit("client", client);
@@ -206,7 +186,6 @@ struct InputSchema<Retry> {
 template <>
 struct InputSchema<Loss> {
     static constexpr std::string_view kName = "loss";
-    static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [percent, from, to, both] = input;
         visit("percent", percent);
@@ -219,7 +198,6 @@ struct InputSchema<Loss> {
 template <>
 struct InputSchema<Latency> {
     static constexpr std::string_view kName = "latency";
-    static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [range, from, to, both] = input;
         visit("ms", range);
@@ -232,7 +210,6 @@ struct InputSchema<Latency> {
 template <>
 struct InputSchema<Duplicate> {
     static constexpr std::string_view kName = "duplicate";
-    static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [percent] = input;
         visit("percent", percent);
@@ -242,7 +219,6 @@ struct InputSchema<Duplicate> {
 template <>
 struct InputSchema<ChangeMembers> {
     static constexpr std::string_view kName = "members";
-    static constexpr int kFormat = 6;
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [members, one_at_a_time] = input;
         visit("members", members);
@@ -253,7 +229,6 @@ struct InputSchema<ChangeMembers> {
 template <>
 struct InputSchema<TransferLeadership> {
     static constexpr std::string_view kName = "hand_over";
-    static constexpr int kFormat = 7;
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [to] = input;
         visit("to", to);
@@ -263,7 +238,6 @@ struct InputSchema<TransferLeadership> {
 template <>
 struct InputSchema<SetClock> {
     static constexpr std::string_view kName = "clock";
-    static constexpr int kFormat = 7;
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [node, percent] = input;
         visit("node", node);
@@ -274,7 +248,6 @@ struct InputSchema<SetClock> {
 template <>
 struct InputSchema<SetSnapshotEvery> {
     static constexpr std::string_view kName = "snapshot_every";
-    static constexpr int kFormat = 9;
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [count] = input;
         visit("count", Bounded{count, 0, kMaxSnapshotInterval});
@@ -284,7 +257,6 @@ struct InputSchema<SetSnapshotEvery> {
 template <>
 struct InputSchema<SetTimeMode> {
     static constexpr std::string_view kName = "pace";
-    static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [time_mode] = input;
         visit("pace", time_mode);
@@ -295,7 +267,6 @@ struct InputSchema<SetTimeMode> {
 template <>
 struct InputSchema<SetTiming> {
     static constexpr std::string_view kName = "timing";
-    static constexpr int kFormat = 1;
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [timing, only_for, is_disk_time] = input; // in a file, the key beside "node" says what it sets
         visit("node", only_for);

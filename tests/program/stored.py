@@ -7,6 +7,7 @@ import hashlib
 import json
 import os
 import pathlib
+import re
 import subprocess
 import sys
 import tempfile
@@ -34,13 +35,20 @@ def code_of(done, name, must_answer=True):
     return "2 at " + said.split(": ")[2]
 
 
+def as_version_1(head):
+    """Version 1 has no "same_action"."""
+    return re.sub(rb'"raftarium": ?\d+', lambda key: re.sub(rb"\d+", b"1", key[0]), re.sub(rb', ?"same_action": ?true', b"", head), count=1)
+
+
 def events_of(folder, events):
-    """The first line holds the run as a scenario. A program that writes a newer format than this one was must open it again."""
+    """The first line holds the run as a scenario, which must play the same again. The table has the hash of that line if it was
+    written in version 1."""
     head, _, rest = events.partition(b"\n")
-    if json.loads(head)["scenario"]["raftarium"] == 1:
-        return f"{hash_of(head)} {hash_of(rest)}"
-    again = call(folder, "run", "-", "--events", "-", given=events).stdout
-    return f"{'opens' if again == events else 'does not open'} {hash_of(rest)}"
+    if call(folder, "run", "-", "--events", "-", given=events).stdout != events:
+        return f"does not open {hash_of(rest)}"
+    table = folder / "answers.txt"
+    hashes = f"{hash_of(as_version_1(head))} {hash_of(rest)}"
+    return hashes if table.exists() and hashes in table.read_text(encoding="utf-8") else f"opens {hash_of(rest)}"
 
 
 def log_of(shiviz):

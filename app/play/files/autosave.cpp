@@ -8,7 +8,6 @@
 
 #include "app/system/file_system.h"
 #include "app/system/os/atomic_file.h"
-#include "raft/file/scenario/format.h"
 #include "raft/file/scenario/input_json.h"
 #include "raft/file/text/json_value.h"
 #include "raft/file/text/numbers.h"
@@ -26,10 +25,10 @@ constexpr std::string_view kFirstInputIndent = "\n          ";
 static_assert(kInputSeparator.size() >= kClosing.size() && kInputSeparator.front() == kClosing.front());
 static_assert(kInputSeparator.size() >= kClosingOfBranch.size() && kInputSeparator.front() == kClosingOfBranch.front());
 
-void append_inputs(std::string& text, const std::vector<sim::TimedInput>& inputs, int nodes, int format) {
+void append_inputs(std::string& text, const std::vector<sim::TimedInput>& inputs, int nodes) {
     for (const sim::TimedInput& input : inputs) {
         text += text.back() == '[' ? kFirstInputIndent : kInputSeparator;
-        text += file::write_input(input, nodes, format);
+        text += file::write_input(input, nodes);
     }
 }
 
@@ -100,9 +99,9 @@ std::string until_text(sim::Time until) {
 
 namespace {
 
-// Returns the text that overwrites the closing brackets: the input, which starts an input group, and new brackets.
+// Returns the text that overwrites the closing brackets: the input and new brackets.
 std::string appended_text(const sim::TimedInput& input, int nodes, std::string_view closing) {
-    return std::string(kInputSeparator).append(file::write_input(input, nodes, /*format=*/1)).append(closing);
+    return std::string(kInputSeparator).append(file::write_input(input, nodes)).append(closing);
 }
 
 } // namespace
@@ -116,8 +115,7 @@ AutosaveText autosave_text(const file::Scenario& scenario) {
     std::vector<sim::TimedInput>& last_list = in_branch ? rest.branches.back().inputs : rest.inputs;
     tail_inputs.swap(last_list); // these are written last, so they leave `rest`
     rest.until.reset();
-    const int format = file::required_format(scenario);
-    const auto members = nlohmann::ordered_json::parse(file::write_scenario(rest, format));
+    const auto members = nlohmann::ordered_json::parse(file::write_scenario(rest));
 
     AutosaveText result;
     std::string& text = result.text;
@@ -147,7 +145,7 @@ AutosaveText autosave_text(const file::Scenario& scenario) {
     } else {
         text += "[";
     }
-    append_inputs(text, tail_inputs, nodes, format);
+    append_inputs(text, tail_inputs, nodes);
     // If the list is empty, the first input would have no comma before it, so it could not be appended like the others.
     const bool current_list_is_last = in_branch || scenario.current_branch == 0;
     result.appendable = !tail_inputs.empty() && scenario.until && current_list_is_last;
@@ -426,12 +424,9 @@ std::optional<FileProblem> Autosave::save(const Session& session) {
     const sim::InputSequence inputs = session.run().inputs(session.branch());
     const bool appended = session.identity() == inputs_identity_ && session.version() == version_ + 1 &&
                           inputs.size() == writer_.input_count() + 1;
-    const bool starts_group = inputs.size() < 2 || inputs[inputs.size() - 2].at < inputs.back().at;
-    // An input that older formats lack changes the version at the beginning of the file.
-    const bool same_format = inputs.empty() || file::required_format(inputs.back().input) == 1;
     inputs_identity_ = session.identity();
     version_ = session.version();
-    if (appended && starts_group && same_format && writer_.append(inputs.back(), session.end())) {
+    if (appended && writer_.append(inputs.back(), session.end())) {
         own_status_ = os::status_of(writer_.file().string());
         return std::nullopt;
     }

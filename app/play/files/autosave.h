@@ -20,7 +20,7 @@ namespace app {
 // The text of an autosave file: an ordinary scenario file, laid out so that appending an input writes only a few bytes.
 //
 //   {
-//     "raftarium": 1,
+//     "raftarium": 9,
 //     "until": 700            ,     padded to a fixed width, so that it can be overwritten in place
 //     …
 //     "inputs": [
@@ -68,8 +68,7 @@ class AutosaveFile {
     // Writes the whole run, creating the folder if it is missing. On failure the file is unchanged.
     std::optional<FileProblem> save(const file::Scenario& scenario);
 
-    // Appends one input to the run that save() wrote. The input must be later than those before it, because format 1
-    // treats inputs with the same time as one input group. Returns false on failure, for example if the disk is full or
+    // Appends one input to the run that save() wrote. Returns false on failure, for example if the disk is full or
     // another program has replaced the file. The file then holds the inputs that it had, and the caller must use
     // save().
     bool append(const sim::TimedInput& input, sim::Time until);

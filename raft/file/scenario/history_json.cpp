@@ -124,13 +124,13 @@ std::vector<ScenarioBranch> read_branches(const Field& list, const Scenario& sce
     return branches;
 }
 
-std::string write_branch(const ScenarioBranch& branch, int nodes, int format) {
+std::string write_branch(const ScenarioBranch& branch, int nodes) {
     std::string text = "{ ";
     if (!branch.name.empty()) text += "\"name\": " + in_quotes(branch.name) + ", ";
     text += "\"parent\": " + (branch.parent ? std::to_string(*branch.parent) : "null");
     if (branch.parent) text += ", \"at\": " + write_milliseconds(branch.at);
     if (branch.inputs.empty()) return text + ", \"inputs\": [] }";
-    const auto write = [&](const sim::TimedInput& input) { return write_input(input, nodes, format); };
+    const auto write = [&](const sim::TimedInput& input) { return write_input(input, nodes); };
     return text + ", \"inputs\": [\n      " + raft::join(branch.inputs, ",\n      ", write) + "\n    ] }";
 }
 

@@ -13,7 +13,7 @@ namespace file::inline abi {
 // Each branch forks from the scenario itself or from an earlier branch. All other fields of `scenario` must already
 // have been read.
 std::vector<ScenarioBranch> read_branches(const Field& list, const Scenario& scenario, int format);
-std::string write_branch(const ScenarioBranch& branch, int nodes, int format);
+std::string write_branch(const ScenarioBranch& branch, int nodes);
 
 std::vector<Checkpoint> read_checkpoints(const Field& list);
 std::string write_checkpoint(const Checkpoint& checkpoint);

@@ -50,10 +50,4 @@ void guess_input_groups(std::vector<sim::TimedInput>& inputs) {
     }
 }
 
-bool input_groups_match_guess(const std::vector<sim::TimedInput>& inputs) {
-    std::vector<sim::TimedInput> guessed = inputs;
-    guess_input_groups(guessed);
-    return guessed == inputs;
-}
-
 } // namespace file::inline abi

@@ -12,7 +12,4 @@ namespace file::inline abi {
 // so do the inputs of a situation (sim::size_of_situation). `inputs` must be sorted by time.
 void guess_input_groups(std::vector<sim::TimedInput>& inputs);
 
-// Returns whether guess_input_groups() would reproduce the groups that these inputs have.
-bool input_groups_match_guess(const std::vector<sim::TimedInput>& inputs);
-
 } // namespace file::inline abi

@@ -359,10 +359,10 @@ void add_input_fields(Json& object, const sim::Input& input, int nodes) {
     std::visit([&](const auto& kind) { sim::each_field(kind, add); }, input);
 }
 
-std::string write_input(const sim::TimedInput& input, int nodes, int format) {
+std::string write_input(const sim::TimedInput& input, int nodes) {
     Json object{{"at", time_json(input.at)}, {"do", sim::name_of(input.input)}};
     add_input_fields(object, input.input, nodes);
-    if (input.same_action && format > 1) object.emplace(kSameAction, true);
+    if (input.same_action) object.emplace(kSameAction, true);
     return one_line(object);
 }
 

@@ -17,9 +17,9 @@ inline constexpr std::string_view kSameAction = "same_action"; // see sim::Timed
 // Adds the fields specific to the kind of input, which follow "do".
 void add_input_fields(Json& object, const sim::Input& input, int nodes);
 
-// `{ "at": 600, "do": "kill", "node": "A" }`. From format 2 on, an input in the same input group as the previous one
-// also has `"same_action": true`.
-std::string write_input(const sim::TimedInput& input, int nodes, int format);
+// `{ "at": 600, "do": "kill", "node": "A" }`. An input in the same input group as the previous one also has
+// `"same_action": true`.
+std::string write_input(const sim::TimedInput& input, int nodes);
 
 // Returns the inputs sorted by time; ties keep their file order. `current_timing` holds the timing before the first
 // input and receives the timing after the last; a "timing" input inherits any setting that it omits. `format` is the

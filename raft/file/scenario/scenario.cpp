@@ -1,6 +1,7 @@
 #include "raft/file/scenario/scenario.h"
 
 #include <algorithm>
+#include <array>
 #include <limits>
 #include <nlohmann/json.hpp>
 
@@ -20,12 +21,18 @@
 namespace file::inline abi {
 namespace {
 
+constexpr auto kScenarioKeys = std::to_array<std::string_view>(
+    {"raftarium",      "name",           "nodes",        "seed",        "timing",    "pace",    "replicate",
+     "snapshot_every", "snapshot_parts", "rules_off",    "mistakes",    "additions", "members", "spare_servers",
+     "disks",          "leader",         "commit_index", "told",        "inputs",    "until",   "now",
+     "now_actions",    "branches",       "shown",        "checkpoints", "bookmarks"});
+
 // Returns whether the value is not a scenario at all, as opposed to a scenario with a mistake. Reporting its first
 // error would not help.
 bool is_not_a_scenario(const JsonValue& value) {
     FirstProblem problem;
     const Fields fields(Field(&value, "", problem));
-    if (!fields["raftarium"].present()) fields.allow_only(scenario_keys());
+    if (!fields["raftarium"].present()) fields.allow_only(kScenarioKeys);
     return problem.found();
 }
 
@@ -76,7 +83,7 @@ std::variant<Scenario, Problem> read_scenario(const JsonValue& value, const std:
     FirstProblem problem;
     const Fields fields(Field(&value, path, problem));
     const int format = read_format(fields["raftarium"], problem);
-    fields.allow_only(scenario_keys());
+    fields.allow_only(kScenarioKeys);
 
     Scenario scenario;
     if (fields["name"].present()) scenario.name = fields["name"].text("a text");
@@ -100,13 +107,9 @@ std::variant<Scenario, Problem> read_scenario(const JsonValue& value, const std:
 }
 
 std::string write_scenario(const Scenario& scenario) {
-    return write_scenario(scenario, required_format(scenario));
-}
-
-std::string write_scenario(const Scenario& scenario, int format) {
     const sim::Config& config = scenario.config;
     const int nodes = config.options.nodes;
-    std::string text = "{\n  \"raftarium\": " + std::to_string(format);
+    std::string text = "{\n  \"raftarium\": " + std::to_string(kNewestFormat);
     const auto add_key = [&text](std::string_view key, std::string_view value) {
         text.append(",\n  \"").append(key).append("\": ").append(value);
     };
@@ -136,10 +139,9 @@ std::string write_scenario(const Scenario& scenario, int format) {
     const auto add_list = [&](const char* key, const auto& items, const auto& write_item) {
         add_key(key, items.empty() ? "[]" : "[\n    " + raft::join(items, ",\n    ", write_item) + "\n  ]");
     };
-    add_list("inputs", scenario.inputs, [&](const auto& input) { return write_input(input, nodes, format); });
+    add_list("inputs", scenario.inputs, [&](const auto& input) { return write_input(input, nodes); });
     if (!scenario.branches.empty()) {
-        add_list("branches", scenario.branches,
-                 [&](const auto& branch) { return write_branch(branch, nodes, format); });
+        add_list("branches", scenario.branches, [&](const auto& branch) { return write_branch(branch, nodes); });
     }
     if (scenario.current_branch != 0) add_key("shown", std::to_string(scenario.current_branch));
     if (!scenario.checkpoints.empty()) add_list("checkpoints", scenario.checkpoints, write_checkpoint);

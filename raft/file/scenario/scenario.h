@@ -59,8 +59,6 @@ std::variant<Scenario, Problem> read_scenario(std::string_view json_text);
 
 // Writes the scenario with its keys in the standard order. read_scenario restores it exactly.
 std::string write_scenario(const Scenario& scenario);
-// Writes the scenario in a given format, which must be at least required_format().
-std::string write_scenario(const Scenario& scenario, int format);
 
 // Reads a scenario that is embedded at `path` in a JSON document.
 std::variant<Scenario, Problem> read_scenario(const JsonValue& value, const std::string& path);

@@ -14,11 +14,6 @@ using Inputs = std::vector<TimedInput>;
 constexpr const char* kTwoKills = R"("inputs": [{"at": 5, "do": "kill", "node": "A"},
                                                {"at": 5, "do": "kill", "node": "B"}]})";
 
-std::string format_field(const std::string& text) {
-    const std::size_t at = text.find("\"raftarium\"");
-    return text.substr(at, text.find(',', at) - at);
-}
-
 std::vector<bool> guessed_flags(Inputs inputs) {
     guess_input_groups(inputs);
     std::vector<bool> flags;
@@ -50,21 +45,9 @@ TEST(InputGroups, format_2_uses_the_recorded_groups) {
               (Inputs{{5 * kMs, sim::Heal{}}, {5 * kMs, sim::Kill{1}, true}}));
 }
 
-TEST(InputGroups, format_1_is_written_if_the_groups_can_be_guessed) {
-    Scenario scenario{.inputs = {{5, sim::Kill{0}}, {5, sim::Kill{1}, true}, {9, sim::Heal{}}}};
-    EXPECT_EQ(format_field(write_scenario(scenario)), "\"raftarium\": 1");
-    EXPECT_EQ(write_scenario(scenario).find("same_action"), std::string::npos);
-    EXPECT_EQ(read(write_scenario(scenario)), scenario);
-
-    scenario.inputs[1].same_action = false;
-    EXPECT_EQ(format_field(write_scenario(scenario)), "\"raftarium\": 2");
-    EXPECT_EQ(read(write_scenario(scenario)), scenario);
-}
-
-TEST(InputGroups, groups_in_any_branch_can_require_format_2) {
+TEST(InputGroups, are_written_in_every_branch_whether_or_not_they_could_be_guessed) {
     const Scenario scenario{.inputs = {{5, sim::Kill{0}}, {5, sim::Kill{1}, true}},
                             .branches = {{.parent = 0, .at = 7, .inputs = {{8, sim::Kill{2}}, {8, sim::Kill{3}}}}}};
-    EXPECT_EQ(format_field(write_scenario(scenario)), "\"raftarium\": 2");
     EXPECT_EQ(read(write_scenario(scenario)), scenario);
 }
 

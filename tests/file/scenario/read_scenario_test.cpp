@@ -1,7 +1,6 @@
 // The keys of a scenario and their defaults.
 #include <limits>
 
-#include "raft/file/scenario/format.h"
 #include "tests/file/scenario_helpers.h"
 
 namespace file {
@@ -129,7 +128,6 @@ TEST(ReadScenario, reads_snapshot_settings_and_inputs) {
         read(scenario_with(R"("snapshot_every": 3, "inputs": [{"at": 10, "do": "snapshot", "node": "B"}])"));
     EXPECT_EQ(scenario.config.options.snapshot_every, 3U);
     EXPECT_EQ(scenario.inputs[0].input, Input(sim::TakeSnapshot{1}));
-    EXPECT_EQ(required_format(scenario), 5);
     EXPECT_EQ(problem_of(scenario_with(R"("snapshot_every": -1)")).location, "snapshot_every");
 }
 

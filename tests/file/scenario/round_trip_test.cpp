@@ -71,7 +71,7 @@ TEST(WriteScenario, writes_the_keys_in_the_standard_order) {
     scenario.inputs = {{600'000, Request{1, {}, {raft::Op::Set, 5}}}, {900'500, Partition{{0, 0, 1, 1, 1}}}};
     scenario.until = 3 * kSecond;
     EXPECT_EQ(write_scenario(scenario), R"({
-  "raftarium": 1,
+  "raftarium": 9,
   "name": "Two",
   "nodes": 5,
   "seed": 1,

@@ -6,7 +6,6 @@
 #include <limits>
 #include <vector>
 
-#include "raft/file/scenario/format.h"
 #include "tests/app/interface.h"
 #include "tests/milliseconds.h"
 
@@ -193,7 +192,6 @@ TEST(TimingDialog, changes_how_often_nodes_take_snapshots_and_nothing_else) {
     ui.click("accept");
     ASSERT_EQ(app_tests::inputs_of(ui.session()).size(), inputs + 1);
     EXPECT_EQ(app_tests::inputs_of(ui.session()).back().input, sim::Input(sim::SetSnapshotEvery{3}));
-    EXPECT_EQ(file::required_format(ui.session().scenario()), 9);
 }
 
 TEST(TimingDialog, works_with_any_seed_that_a_file_may_have) {
