@@ -102,11 +102,11 @@ lesson::CompiledLesson answer_lesson(const practice::Quiz& quiz, const std::opti
     const file::Scenario& scenario = *quiz.scenario;
     LessonBuilder builder(languages);
     builder.lesson().lesson.title = builder.texts_of(quiz.is_about_reply() ? "quiz.kind_lead" : "quiz.kind_reply");
-    builder.begin_chapter("run", builder.lesson().lesson.title, scenario, *scenario.now);
+    builder.begin_chapter("run", builder.lesson().lesson.title, scenario, scenario.now->at);
     builder.lesson().lesson.log_view =
         quiz.kind != practice::Quiz::Kind::Vote && quiz.kind != practice::Quiz::Kind::Read;
     builder.add_step(builder.texts([&](const Catalog& catalog) { return quiz_facts(quiz, catalog).back(); }),
-                     *scenario.now, kMoveSpeed);
+                     scenario.now->at, kMoveSpeed);
     builder.add_step(builder.texts([&](const Catalog& catalog) { return quiz_reason(quiz, catalog); }), *scenario.until,
                      kMoveSpeed);
     builder.add_step(ending, *scenario.until, kMoveSpeed);

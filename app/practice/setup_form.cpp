@@ -110,7 +110,7 @@ class SetupReader {
         setup_.cluster.states.push_back(
             {is_leader, read_number(fields.commit_index, kMaxIndex, Field::CommitIndex, node)});
         if (const auto timeout = read_duration(fields.timeout, Field::Timeout, {node, 0}))
-            add_input(sim::set_own_timeout(node, *timeout));
+            add_input(sim::SetOwnTimeout{node, *timeout});
         if (!fields.is_up) add_input(sim::Kill{node});
     }
 

@@ -96,7 +96,7 @@ void Monitor::assume_correct(const Context& context) {
         record_vote(in_flight->message);
     for (const sim::Server& server : context.world.servers) {
         const Node& node = server.node;
-        server.for_each_unread([&](const auto& waiting) { record_vote(waiting.in_flight.message); });
+        server.backlog.for_each([&](const auto& waiting) { record_vote(waiting.in_flight.message); });
         for (NodeId voter = 0; voter < node.options.nodes; ++voter) {
             if (node.votes_granted.contains(voter)) votes_.cast(node.current_term, voter, node.id);
         }

@@ -44,7 +44,7 @@ bool is_confirmed(const file::Scenario& scenario, const std::optional<lesson::Co
     if (!goal) return !std::holds_alternative<std::monostate>(story_of(scenario).breakage);
     const sim::InputSequence inputs(scenario.inputs);
     sim::Cursor cursor(scenario.config);
-    cursor.play(inputs, scenario.now.value_or(0));
+    cursor.play(inputs, scenario.now.value_or(0).at);
     lesson::EventCounter events;
     events.listen_for(*goal);
     cursor.play(inputs, *scenario.until, events);

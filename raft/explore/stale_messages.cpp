@@ -10,7 +10,7 @@ StaleMessages::StaleMessages(const SearchTask& task, Processes& processes)
     const raft::Options options = sim::effective_options(task.start.config);
     const raft::RuleSet broken = options.broken_rules();
     const auto may_suffer = [&](sim::StorageFault fault) { return std::ranges::count(task.faults, fault) > 0; };
-    relies_on_terms_ = options.extensions.empty() && !options.slow_disk && task.start.own_disk_times.empty() &&
+    relies_on_terms_ = options.extensions.empty() && !options.slow_disk && !sim::has_own_disk_times(task.start) &&
                        task.start.writes.empty() && !may_suffer(sim::StorageFault::EmptyDisk) &&
                        !broken.has_any({StepDownOnHigherTerm, CountOnlyCurrentVotes, AppendOnlyFromCurrentTerm,
                                         CountOnlyCurrentReplies});

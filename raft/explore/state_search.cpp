@@ -251,7 +251,7 @@ Search::Status StateSearch::advance(std::uint64_t work) {
         // In the restricted model, moves other than deliveries lose all messages, so their results do not depend on the
         // messages. They are tried only for the first state with this record and these nodes, where insert() succeeds.
         const bool only_deliveries = task_.model == NetworkModel::Restricted &&
-                                     !node_in(present_, 0).options.slow_disk && task_.start.own_disk_times.empty() &&
+                                     !node_in(present_, 0).options.slow_disk && !sim::has_own_disk_times(task_.start) &&
                                      !expanded_nodes_.insert(std::span(present_).first(1 + nodes_), 0);
         for_each_successor(present_, only_deliveries, [&](const Step& step) {
             work_for_moves += nodes_ - std::min<std::size_t>(nodes_, 2); // renaming costs more with more nodes

@@ -40,7 +40,7 @@ auto actions_at(const history::History& history, sim::Time at) {
 } // namespace
 
 Story story_of(const file::Scenario& scenario) {
-    Story story{.run = history::Run(scenario.config, scenario.inputs), .begin = scenario.now.value_or(0)};
+    Story story{.run = history::Run(scenario.config, scenario.inputs), .begin = scenario.now.value_or(0).at};
     sim::Time previous = story.begin;
     for (const sim::TimedInput& input : scenario.inputs) {
         if (input.at <= story.begin) continue;

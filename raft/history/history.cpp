@@ -83,7 +83,7 @@ std::uint64_t History::keyframe_spacing() const {
     const sim::World& start = keyframes_.back()->start.world();
     std::uint64_t copied = shares_backlogs_ ? start.network.in_flight_count() / 2 : 0;
     for (const sim::Server& server : start.servers)
-        copied += server.backlog.size();
+        copied += server.backlog.unshared_size();
     const std::uint64_t spacing = std::max(kKeyframeSpacing, copied);
     const std::uint64_t events_before = start.events;
     return replay_inputs_ ? std::max(spacing, events_before / kSparseKeyframes) : spacing;

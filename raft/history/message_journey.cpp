@@ -121,9 +121,8 @@ class JourneyTracker final : public sim::StepObserver {
     bool waits_at_receiver(const sim::World& world) const {
         if (message().to == raft::kClientSide) return false;
         // A node empties its backlog all at once. So the message still waits if the oldest unread one is not newer.
-        const sim::Server& server = world.servers[message().to];
-        const auto& oldest = server.older_backlog.empty() ? server.backlog : *server.older_backlog.front().entries;
-        return !oldest.empty() && oldest.front().cause <= delivery_;
+        const sim::Backlog& backlog = world.servers[message().to].backlog;
+        return !backlog.empty() && backlog[0].cause <= delivery_;
     }
 
     // If a resumed node has sent the message as part of a burst, skips that moment, which is slow to replay.

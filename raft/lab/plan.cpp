@@ -9,6 +9,7 @@
 #include "raft/file/text/typed_text.h"
 #include "raft/lab/topology.h"
 #include "raft/lesson/condition_json.h"
+#include "raft/sim/input_group.h"
 
 namespace lab::inline abi {
 namespace {
@@ -74,7 +75,7 @@ void read_scenario_parts(const Fields& root, Plan& plan) {
     const int nodes = plan.config.options.nodes;
     sim::Timing timing = plan.config.timing;
     for (const sim::TimedInput& input : plan.preparation)
-        file::update_timing(input.input, timing);
+        sim::update_timing(input.input, timing);
     if (root["begin"].present()) plan.begin = lesson::read_condition(root["begin"], nodes);
     if (root["inputs"].present()) plan.inputs = file::read_relative_inputs(root["inputs"], nodes, timing);
     plan.measure = read_measure(root["measure"], nodes);
@@ -90,13 +91,12 @@ void choose_clients(Plan& plan) {
             if (const auto* load = std::get_if<sim::Load>(&timed.input)) is_used[load->client] = true;
         }
     }
-    plan.client =
-        static_cast<raft::ClientId>(std::find(is_used.begin() + 1, is_used.end() - 1, false) - is_used.begin());
-    const std::int64_t needed = (plan.settings[Setting::Deadline] - 1) / kProbeInterval;
-    for (raft::ClientId id = plan.client + 1; id <= sim::kMaxClientId && std::ssize(plan.further_clients) < needed;
-         ++id) {
-        if (!is_used[id]) plan.further_clients.push_back(id);
+    const std::int64_t needed = 1 + (plan.settings[Setting::Deadline] - 1) / kProbeInterval;
+    plan.clients.clear();
+    for (raft::ClientId id = 1; id <= sim::kMaxClientId && std::ssize(plan.clients) < needed; ++id) {
+        if (!is_used[id]) plan.clients.push_back(id);
     }
+    if (plan.clients.empty()) plan.clients = {sim::kMaxClientId};
 }
 
 // --- What the settings add ---
@@ -122,7 +122,8 @@ std::vector<sim::TimedInput> inputs_at_start(const Plan& plan, const Topology& t
     for (const raft::NodeId from : topology.running()) {
         for (const raft::NodeId to : topology.running()) {
             const sim::Time extra = from == to ? 0 : topology.extra_latency(from, to);
-            if (extra > 0) inputs.push_back({0, sim::Latency{{latency.min + extra, latency.max + extra}, from, to}});
+            if (extra > 0)
+                inputs.push_back({0, sim::Latency{sim::Range{latency.min + extra, latency.max + extra}, from, to}});
         }
     }
     if (plan.elects_leader) inputs.push_back({0, sim::FireTimer{topology.leader()}});

@@ -43,8 +43,9 @@ struct Plan {
     // add at the same time, so that the timeline labels that moment with the crashes.
     std::size_t first_crashes = 0;
     Measure measure;
-    raft::ClientId client = 1; // sends the requests of Measure::Kind::Requests; no input uses this id
-    std::vector<raft::ClientId> further_clients = {}; // send them while `client` waits for an answer
+    // They send the requests of Measure::Kind::Requests: each time the first that is not waiting for an answer. There
+    // is at least one, and no input uses their ids.
+    std::vector<raft::ClientId> clients = {1};
     // How long the losses, the random crashes and the probes go on before the measurement. If it is 0, the losses are
     // in force from time 0, and the others begin with the measurement.
     sim::Time warm_up = 0;

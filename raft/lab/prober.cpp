@@ -18,9 +18,8 @@ sim::Request Prober::take_next(const sim::World& world) {
         const sim::Client* client = sim::find_client(world, id);
         return !is_waiting(client) || world.now - client->since >= plan_->settings[Setting::Deadline];
     };
-    const auto further = std::ranges::find_if(plan_->further_clients, is_free);
-    const raft::ClientId id =
-        is_free(plan_->client) || further == plan_->further_clients.end() ? plan_->client : *further;
+    const auto free = std::ranges::find_if(plan_->clients, is_free);
+    const raft::ClientId id = free == plan_->clients.end() ? plan_->clients.front() : *free;
     const sim::Client* client = sim::find_client(world, id);
     note_answer(client);
     next_time_ += kProbeInterval;
@@ -36,8 +35,7 @@ void Prober::note_answer(const sim::Client* client) {
 }
 
 Amount Prober::finish(const sim::World& world) {
-    note_answer(sim::find_client(world, plan_->client));
-    for (const raft::ClientId id : plan_->further_clients)
+    for (const raft::ClientId id : plan_->clients)
         note_answer(sim::find_client(world, id));
     return kHundredPercent * std::count(is_answered_.begin(), is_answered_.end(), true) / std::ssize(is_answered_);
 }

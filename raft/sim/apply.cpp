@@ -48,8 +48,8 @@ struct IsValid {
         return is_valid_node(from) && is_valid_node(to) && !(from && to && *from == *to);
     }
     bool names_message(const auto& input) const {
-        const auto& [from, to] = input.oldest_on;
-        return input.message > 0 ? !from && !to : from && to && is_valid_link(from, to);
+        const auto* link = std::get_if<OldestOnLink>(&input.message);
+        return link != nullptr ? is_valid_link(link->from, link->to) : std::get<MessageId>(input.message) > 0;
     }
 
     bool operator()(const Kill& input) const { return is_valid_node(input.node); }
@@ -67,8 +67,8 @@ struct IsValid {
     bool operator()(const Heal&) const { return true; }
     bool operator()(const Loss& input) const { return in_range(input.percent) && is_valid_link(input.from, input.to); }
     bool operator()(const Latency& input) const {
-        const bool resets_links = (input.from || input.to) && input.range == kSameAsCluster;
-        return (resets_links || in_range(input.range, 0)) && is_valid_link(input.from, input.to);
+        const bool has_valid_range = input.range ? in_range(*input.range, 0) : input.from || input.to;
+        return has_valid_range && is_valid_link(input.from, input.to);
     }
     bool operator()(const Duplicate& input) const { return in_range(input.percent); }
     bool operator()(const Deliver& input) const { return names_message(input); }
@@ -83,13 +83,12 @@ struct IsValid {
         return input.client >= 1 && input.client <= kMaxClientId && input.per_second <= kMaxLoadRate &&
                (!input.to || *input.to < world.node_count());
     }
-    bool operator()(const SetTiming& input) const {
-        if (input.is_disk_time) {
-            const Time time = own_disk_time(input).value_or(0);
-            return input.only_for && is_valid_node(input.only_for) && in_range({time, time}, 0);
-        }
-        const bool resets_timeout = input.only_for && input.timing.election == kSameAsCluster;
-        return is_valid_node(input.only_for) && (resets_timeout || sim::valid(input.timing));
+    bool operator()(const SetTiming& input) const { return sim::valid(input.timing); }
+    bool operator()(const SetOwnTimeout& input) const {
+        return is_valid_node(input.node) && (!input.election || in_range(*input.election, kMillisecond));
+    }
+    bool operator()(const SetOwnDiskTime& input) const {
+        return is_valid_node(input.node) && (!input.time || (*input.time >= 0 && *input.time <= kMaxTiming));
     }
     bool operator()(const EndWrite& input) const { return is_valid_node(input.node); }
     bool operator()(const SetTimeMode&) const { return true; }
@@ -105,8 +104,8 @@ struct IsValid {
 };
 
 // Returns the input with kTheLeader replaced by the actual leader, and with the number of its message. Returns nullopt
-// if there is no leader, if a link would go from the leader to itself, or if the run is an imported trace, which cannot
-// be changed.
+// if there is no leader or no such message, if a link would go from the leader to itself, or if the run is an imported
+// trace, which cannot be changed.
 std::optional<Input> resolve(const World& world, Input input) {
     if (!Capabilities(world).accepts_inputs()) return std::nullopt;
     const std::optional<NodeId> leader = leader_even_if_paused(world);
@@ -118,10 +117,14 @@ std::optional<Input> resolve(const World& world, Input input) {
     });
     if (!possible || !std::visit(IsValid{world}, input)) return std::nullopt;
     const auto number_message = [&](auto& alternative) {
-        if constexpr (requires { alternative.oldest_on; })
-            alternative.message = message_meant(world, alternative.message, std::exchange(alternative.oldest_on, {}));
+        if constexpr (requires { alternative.message; }) {
+            const InFlight* in_flight = find_message(world, alternative.message);
+            if (in_flight == nullptr) return false;
+            alternative.message = in_flight->id;
+        }
+        return true;
     };
-    std::visit(number_message, input);
+    if (!std::visit(number_message, input)) return std::nullopt;
     return input;
 }
 
@@ -158,22 +161,16 @@ struct HasEffect {
         if (!input.from && !input.to && world.config.timing.latency != input.range) return true;
         bool changes = false;
         for_each_link(world.node_count(), input, [&](NodeId a, NodeId b) {
-            changes |= input.range == kSameAsCluster ? world.network.latency(a, b) != nullptr
-                                                     : latency_of(a, b) != input.range;
+            changes |= input.range ? latency_of(a, b) != *input.range : world.network.latency(a, b) != nullptr;
         });
         return changes;
     }
     bool operator()(const Duplicate& input) const { return world.network.duplicate_percent != input.percent; }
-    bool operator()(const Deliver& input) const { return world.network.find(input.message) != nullptr; }
-    bool operator()(const Drop& input) const { return world.network.find(input.message) != nullptr; }
-    bool operator()(const Delay& input) const {
-        const InFlight* in_flight = world.network.find(input.message);
-        return in_flight != nullptr && in_flight->due != kNever;
-    }
+    bool operator()(const Deliver&) const { return true; }
+    bool operator()(const Drop&) const { return true; }
+    bool operator()(const Delay& input) const { return find_message(world, input.message)->due != kNever; }
     bool operator()(const Copy& input) const {
-        const InFlight* in_flight = world.network.find(input.message);
-        if (in_flight == nullptr) return false;
-        const raft::Message& message = in_flight->message;
+        const raft::Message& message = find_message(world, input.message)->message;
         return message.from != raft::kClientSide && message.to != raft::kClientSide;
     }
     bool operator()(const Request&) const { return true; }
@@ -187,11 +184,9 @@ struct HasEffect {
         if (input.per_second == 0) return current.is_active();
         return current.per_second != input.per_second || current.to != input.to || current.command != input.command;
     }
-    bool operator()(const SetTiming& input) const {
-        if (!input.only_for) return world.config.timing != input.timing;
-        if (input.is_disk_time) return own_disk_time(world, *input.only_for) != own_disk_time(input);
-        return own_timeout(world, *input.only_for).value_or(kSameAsCluster) != input.timing.election;
-    }
+    bool operator()(const SetTiming& input) const { return world.config.timing != input.timing; }
+    bool operator()(const SetOwnTimeout& input) const { return server(input.node).own_timeout != input.election; }
+    bool operator()(const SetOwnDiskTime& input) const { return server(input.node).own_disk_time != input.time; }
     bool operator()(const EndWrite& input) const { return write_in_progress(world, input.node) != nullptr; }
     bool operator()(const SetTimeMode& input) const { return world.config.time_mode != input.time_mode; }
     bool operator()(const TakeSnapshot& input) const {
@@ -247,6 +242,11 @@ struct Apply {
         for (Server& server : world.servers)
             server.node.options = options_of(world, server.node.id);
     }
+    void finish_timing_change(const Input& input, const Timing& before) const {
+        update_node_options();
+        revoke_leases(world);
+        simulator.emit_input(affected_node, {.input = input, .same_action = same_action, .timing_before = before});
+    }
 
     template <ChangesLinks T>
     void operator()(const T& input, const Input& variant) const {
@@ -298,10 +298,9 @@ struct Apply {
     }
     void operator()(const Latency& input, const Input& variant) const {
         const bool everywhere = !input.from && !input.to;
-        if (everywhere) world.config.timing.latency = input.range;
-        const bool follows_cluster = everywhere || input.range == kSameAsCluster;
+        if (everywhere) world.config.timing.latency = *input.range;
         for_each_link(world.node_count(), input, [&](NodeId a, NodeId b) {
-            world.network.set_latency(a, b, follows_cluster ? std::nullopt : std::optional(input.range));
+            world.network.set_latency(a, b, everywhere ? std::nullopt : input.range);
         });
         emit_input(variant);
     }
@@ -310,21 +309,21 @@ struct Apply {
         emit_input(variant);
     }
     void operator()(const Deliver& input, const Input& variant) const {
-        InFlight in_flight = *world.network.take(input.message);
+        InFlight in_flight = *world.network.take(std::get<MessageId>(input.message));
         emit_input(variant, in_flight.message);
         simulator.arrive(in_flight);
     }
     void operator()(const Drop& input, const Input& variant) const {
-        const InFlight in_flight = *world.network.take(input.message);
+        const InFlight in_flight = *world.network.take(std::get<MessageId>(input.message));
         emit_input(variant, in_flight.message);
         simulator.drop(in_flight);
     }
     void operator()(const Delay& input, const Input& variant) const {
-        world.network.delay(input.message, world.now, input.by);
-        emit_input(variant, world.network.find(input.message)->message);
+        world.network.delay(std::get<MessageId>(input.message), world.now, input.by);
+        emit_input(variant, find_message(world, input.message)->message);
     }
     void operator()(const Copy& input, const Input& variant) const {
-        raft::Message message = world.network.find(input.message)->message;
+        raft::Message message = find_message(world, input.message)->message;
         emit_input(variant, message);
         simulator.send_copy(std::move(message));
     }
@@ -341,17 +340,15 @@ struct Apply {
         simulator.set_load(input);
     }
     void operator()(const SetTiming& input, const Input& variant) const {
-        const Timing before = world.config.timing;
-        if (input.is_disk_time) {
-            simulator.change_own_disk_time(*input.only_for, own_disk_time(input));
-        } else if (input.only_for) {
-            simulator.change_own_timeout(*input.only_for, input.timing.election);
-        } else {
-            world.config.timing = input.timing;
-        }
-        update_node_options();
-        revoke_leases(world);
-        simulator.emit_input(affected_node, {.input = variant, .same_action = same_action, .timing_before = before});
+        finish_timing_change(variant, std::exchange(world.config.timing, input.timing));
+    }
+    void operator()(const SetOwnTimeout& input, const Input& variant) const {
+        simulator.change_own_timeout(input.node, input.election);
+        finish_timing_change(variant, world.config.timing);
+    }
+    void operator()(const SetOwnDiskTime& input, const Input& variant) const {
+        world.servers[input.node].own_disk_time = input.time;
+        finish_timing_change(variant, world.config.timing);
     }
     void operator()(const EndWrite& input, const Input& variant) const {
         emit_input(variant);
@@ -396,7 +393,6 @@ struct Apply {
 
 // Returns the node that an input affects, or kNobody.
 struct AffectedNode {
-    NodeId operator()(const SetTiming& input) const { return input.only_for.value_or(raft::kNobody); }
     NodeId operator()(const auto& input) const {
         if constexpr (requires { input.node; }) return input.node;
         return raft::kNobody;
@@ -414,16 +410,15 @@ bool valid(const World& world, const Input& input) {
     return std::visit(IsValid{world}, input);
 }
 
-MessageId message_meant(const World& world, MessageId number, const OldestOnLink& link) {
-    if (number != 0) return number;
-    const auto actual = [&](std::optional<NodeId> node) {
-        return node == kTheLeader ? leader_even_if_paused(world) : node;
-    };
+const InFlight* find_message(const World& world, const MessageSelector& selector) {
+    const auto* link = std::get_if<OldestOnLink>(&selector);
+    if (link == nullptr) return world.network.find(std::get<MessageId>(selector));
+    const auto actual = [&](NodeId node) { return node == kTheLeader ? leader_even_if_paused(world) : node; };
     for (const InFlight* in_flight : world.network.in_flight()) {
-        if (in_flight->message.from == actual(link.from) && in_flight->message.to == actual(link.to))
-            return in_flight->id;
+        if (in_flight->message.from == actual(link->from) && in_flight->message.to == actual(link->to))
+            return in_flight;
     }
-    return 0;
+    return nullptr;
 }
 
 bool has_effect(const World& world, const Input& input) {

@@ -1,7 +1,6 @@
 // A moment of a run that the user marked in order to find it again.
 #pragma once
 
-#include <cstdint>
 #include <string>
 
 #include "raft/sim/position.h"
@@ -9,11 +8,10 @@
 namespace sim::inline abi {
 
 struct Bookmark {
-    Time at = 0;
-    std::string name;                    // may be empty
-    std::uint32_t actions = kAllActions; // see Position
+    Position position;
+    std::string name; // may be empty
 
-    Position position() const { return {at, actions}; }
+    Time at() const { return position.at; }
 
     friend bool operator==(const Bookmark&, const Bookmark&) = default;
 };

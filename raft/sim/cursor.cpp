@@ -58,7 +58,7 @@ bool Cursor::play_some(const InputSequence& inputs, Time until, std::uint64_t ma
 }
 
 Time Cursor::next_long_resume(const InputSequence& inputs, Time until) const {
-    if (std::ranges::all_of(world_.servers, [](const Server& server) { return server.older_backlog.empty(); }))
+    if (std::ranges::none_of(world_.servers, [](const Server& server) { return server.backlog.is_shared(); }))
         return kNever;
     for (std::size_t i = inputs_applied_; i < inputs.size() && inputs[i].at <= until; ++i) {
         if (node_of_long_resume(world_, inputs[i].input)) return inputs[i].at;

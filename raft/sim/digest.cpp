@@ -158,14 +158,16 @@ class Digest {
     void add(const InFlight& in_flight) { add_fields<12>(in_flight); }
     void add(const Groups& groups) { add_fields<2>(groups); }
     void add(const Link& link) { add_fields<2>(link); }
-    void add(const Server::BacklogEntry& backlog) { add_fields<3>(backlog); }
-    // The clock speed and the lease are hashed only if they differ from their defaults.
+    void add(const Backlog::Entry& backlog) { add_fields<3>(backlog); }
+    // The clock speed, the own timing and the lease are hashed only if they differ from their defaults.
     void add(const Server& server) {
-        const auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, recent, clock, lease, backlog, silent, older] = server;
+        const auto& [a, b, c, d, e, f, g, h, i, j, k, l, m, recent, clock, own_timeout, own_disk_time, lease, backlog,
+                     silent] = server;
         if (silent) add(silent);
-        add_all(a, b, c, d, e, f, g, h, i, j, k, l, m, recent, server.unread_count());
-        server.for_each_unread([this](const Server::BacklogEntry& unread) { add(unread); });
+        add_all(a, b, c, d, e, f, g, h, i, j, k, l, m, recent, server.backlog.size());
+        server.backlog.for_each([this](const Backlog::Entry& unread) { add(unread); });
         if (clock != 100) add(clock);
+        if (own_timeout || own_disk_time) add_all(own_timeout, own_disk_time);
         if (lease != Lease{}) add_fields<4>(lease);
     }
     void add(const DiskWrite::HeldMessage& held) { add_fields<2>(held); }
@@ -188,11 +190,8 @@ class Digest {
     void add(const EntryId& entry) { add_fields<2>(entry); }
     void add(const World& world) {
         is_imported_ = static_cast<bool>(world.config.imported);
-        const auto& [a, b, c, d, e, f, g, h, i, j, k, own_timeouts, own_disk_times] = world;
+        const auto& [a, b, c, d, e, f, g, h, i, j, k] = world;
         add_all(a, b, c, d, e, f, g, h, i, j, k);
-        for (const std::optional<Range>& timeout : own_timeouts)
-            add(timeout.value_or(kSameAsCluster));
-        if (!own_disk_times.empty()) add(own_disk_times);
     }
     void add(const MessagesInFlight& messages) {
         add(messages.size());

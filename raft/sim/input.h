@@ -106,8 +106,8 @@ struct Loss {
     bool both = false; // also in the opposite direction
     friend bool operator==(const Loss&, const Loss&) = default;
 };
-struct Latency { // applies to messages sent from now on
-    Range range;
+struct Latency {                // applies to messages sent from now on
+    std::optional<Range> range; // nullopt, which requires `from` or `to`: the links follow the cluster's timing again
     std::optional<NodeId> from;
     std::optional<NodeId> to;
     bool both = false; // also in the opposite direction
@@ -118,33 +118,31 @@ struct Duplicate { // applies to messages between nodes
     friend bool operator==(const Duplicate&, const Duplicate&) = default;
 };
 
-// In place of a message's number, which is then 0, an input can give both ends of a link. It means the oldest message
-// that is in flight from the one to the other when the input takes effect.
+// The oldest message that is in flight from one node to another when the input takes effect.
 struct OldestOnLink {
-    std::optional<NodeId> from;
-    std::optional<NodeId> to;
+    NodeId from;
+    NodeId to;
     friend bool operator==(const OldestOnLink&, const OldestOnLink&) = default;
 };
 
+// Names a message in flight; see find_message(). In the event of an applied input, it is always a number.
+using MessageSelector = std::variant<MessageId, OldestOnLink>;
+
 struct Deliver { // delivers the message immediately
-    MessageId message;
-    OldestOnLink oldest_on = {};
+    MessageSelector message;
     friend bool operator==(const Deliver&, const Deliver&) = default;
 };
 struct Drop {
-    MessageId message;
-    OldestOnLink oldest_on = {};
+    MessageSelector message;
     friend bool operator==(const Drop&, const Drop&) = default;
 };
 struct Delay { // the message arrives this much later; no effect in manual mode, where messages have no arrival time
-    MessageId message;
+    MessageSelector message;
     Time by;
-    OldestOnLink oldest_on = {};
     friend bool operator==(const Delay&, const Delay&) = default;
 };
 struct Copy { // the network sends a message between nodes a second time
-    MessageId message;
-    OldestOnLink oldest_on = {};
+    MessageSelector message;
     friend bool operator==(const Copy&, const Copy&) = default;
 };
 
@@ -177,32 +175,24 @@ struct Load {
 
 struct SetTiming { // for timers armed, messages sent and writes begun from now on
     Timing timing;
-    std::optional<NodeId> only_for = {}; // if set, the input has the meaning of set_own_timeout() instead
-    bool is_disk_time = false;           // requires `only_for`: it has the meaning of set_own_disk_time()
     friend bool operator==(const SetTiming&, const SetTiming&) = default;
 };
 
-// In place of the election timeout of one node, or of the latency of some links, this value makes them follow the
-// cluster's timing again.
-inline constexpr Range kSameAsCluster{-1, -1};
+// Gives one node an election timeout of its own, which later changes to the cluster's timing leave alone. It also
+// applies to the running timer, and counts from the time at which that timer started.
+struct SetOwnTimeout {
+    NodeId node;
+    std::optional<Range> election; // kMillisecond to kMaxTiming; nullopt: the node follows the cluster again
+    friend bool operator==(const SetOwnTimeout&, const SetOwnTimeout&) = default;
+};
 
-// Returns the input that gives one node an election timeout of its own, which later changes to the cluster's timing
-// leave alone. It also applies to the running timer, and counts from the time at which that timer started.
-inline SetTiming set_own_timeout(NodeId node, Range election) {
-    return {.timing = {.election = election}, .only_for = node};
-}
-
-// Returns the input that gives one node's disk a write time of its own, from 0 to kMaxTiming, which later changes to
-// the cluster's timing leave alone. With nullopt the disk follows the cluster again. A write in progress keeps its
-// time.
-inline SetTiming set_own_disk_time(NodeId node, std::optional<Time> time) {
-    return {.timing = {.disk = time.value_or(kSameAsCluster.min)}, .only_for = node, .is_disk_time = true};
-}
-
-// Returns the time that was passed to set_own_disk_time().
-inline std::optional<Time> own_disk_time(const SetTiming& input) {
-    return input.timing.disk == kSameAsCluster.min ? std::nullopt : std::optional(input.timing.disk);
-}
+// Gives one node's disk a write time of its own, which later changes to the cluster's timing leave alone. A write in
+// progress keeps its time.
+struct SetOwnDiskTime {
+    NodeId node;
+    std::optional<Time> time; // 0 to kMaxTiming; nullopt: the disk follows the cluster again
+    friend bool operator==(const SetOwnDiskTime&, const SetOwnDiskTime&) = default;
+};
 
 // Returns whether a Loss or a Latency applies to the messages from one node to another.
 bool applies_to_link(const auto& input, NodeId from, NodeId to) {
@@ -249,7 +239,8 @@ struct SetSnapshotEvery { // from now on a node takes a snapshot after applying 
 
 using Input = std::variant<Kill, Restart, Pause, Resume, FireTimer, Cut, RestoreLink, Partition, Isolate, Heal, Loss,
                            Latency, Duplicate, Deliver, Drop, Request, SetTiming, Retry, Delay, Copy, Load, EndWrite,
-                           SetTimeMode, TakeSnapshot, ChangeMembers, TransferLeadership, SetClock, SetSnapshotEvery>;
+                           SetTimeMode, TakeSnapshot, ChangeMembers, TransferLeadership, SetClock, SetSnapshotEvery,
+                           SetOwnTimeout, SetOwnDiskTime>;
 
 struct TimedInput {
     Time at = 0;
@@ -282,12 +273,11 @@ void for_each_named_node(AnyInput& input, Visit visit) {
                 visit(alternative.from);
                 visit(alternative.to);
             }
-            if constexpr (requires { alternative.only_for; }) {
-                if (alternative.only_for) visit(*alternative.only_for);
-            }
-            if constexpr (requires { alternative.oldest_on; }) {
-                if (alternative.oldest_on.from) visit(*alternative.oldest_on.from);
-                if (alternative.oldest_on.to) visit(*alternative.oldest_on.to);
+            if constexpr (requires { alternative.message; }) {
+                if (auto* link = std::get_if<OldestOnLink>(&alternative.message)) {
+                    visit(link->from);
+                    visit(link->to);
+                }
             }
             if constexpr (std::is_same_v<std::remove_cvref_t<decltype(alternative)>, TransferLeadership>)
                 visit(alternative.to);

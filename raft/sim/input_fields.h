@@ -32,6 +32,15 @@ Bounded(Integer&, std::int64_t, std::int64_t) -> Bounded<Integer>;
 template <class Integer>
 Bounded(Integer&, std::int64_t, std::int64_t, bool) -> Bounded<Integer>;
 
+// An optional duration, or range of durations, of at least `min`. A file writes nullopt as "cluster".
+template <class MaybeDuration>
+struct DurationOrCluster {
+    MaybeDuration& duration;
+    Time min;
+};
+template <class MaybeDuration>
+DurationOrCluster(MaybeDuration&, Time) -> DurationOrCluster<MaybeDuration>;
+
 // Each kind of input has a specialization with its name in files (kName) and its fields (each_field).
 template <class>
 struct InputSchema;
@@ -54,10 +63,8 @@ struct LinkFields {
 
 struct MessageFields {
     static constexpr void each_field(auto& input, auto&& visit) {
-        auto& [message, oldest_on] = input;
+        auto& [message] = input;
         visit("message", message);
-        visit("from", oldest_on.from);
-        visit("to", oldest_on.to);
     }
 };
 
@@ -125,10 +132,8 @@ template <>
 struct InputSchema<Delay> {
     static constexpr std::string_view kName = "delay";
     static constexpr void each_field(auto& input, auto&& visit) {
-        auto& [message, by, oldest_on] = input;
+        auto& [message, by] = input;
         visit("message", message);
-        visit("from", oldest_on.from);
-        visit("to", oldest_on.to);
         visit("ms", by);
     }
 };
@@ -200,7 +205,7 @@ struct InputSchema<Latency> {
     static constexpr std::string_view kName = "latency";
     static constexpr void each_field(auto& input, auto&& visit) {
         auto& [range, from, to, both] = input;
-        visit("ms", range);
+        visit("ms", DurationOrCluster{range, 0});
         visit("from", from);
         visit("to", to);
         visit("both", both);
@@ -268,9 +273,29 @@ template <>
 struct InputSchema<SetTiming> {
     static constexpr std::string_view kName = "timing";
     static constexpr void each_field(auto& input, auto&& visit) {
-        auto& [timing, only_for, is_disk_time] = input; // in a file, the key beside "node" says what it sets
-        visit("node", only_for);
+        auto& [timing] = input;
         visit("timing", timing);
+    }
+};
+
+// These two share the name of SetTiming. In a file, their keys tell the three apart.
+template <>
+struct InputSchema<SetOwnTimeout> {
+    static constexpr std::string_view kName = InputSchema<SetTiming>::kName;
+    static constexpr void each_field(auto& input, auto&& visit) {
+        auto& [node, election] = input;
+        visit("node", node);
+        visit("election_ms", DurationOrCluster{election, kMillisecond});
+    }
+};
+
+template <>
+struct InputSchema<SetOwnDiskTime> {
+    static constexpr std::string_view kName = InputSchema<SetTiming>::kName;
+    static constexpr void each_field(auto& input, auto&& visit) {
+        auto& [node, time] = input;
+        visit("node", node);
+        visit("disk_ms", DurationOrCluster{time, 0});
     }
 };
 

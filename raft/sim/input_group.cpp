@@ -149,6 +149,17 @@ GroupKind group_kind_of(const Input& input) {
     return traits_of(input).group_kind;
 }
 
+bool update_timing(const Input& input, Timing& timing) {
+    if (const auto* set = std::get_if<SetTiming>(&input)) {
+        timing = set->timing;
+        return true;
+    }
+    const auto* latency = std::get_if<Latency>(&input);
+    if (latency == nullptr || latency->from || latency->to) return false;
+    timing.latency = *latency->range;
+    return true;
+}
+
 std::size_t size_of_situation(Inputs inputs) {
     return std::max({size_of_split_vote(inputs), size_of_kill_after_copy(inputs), size_of_two_changes(inputs)});
 }

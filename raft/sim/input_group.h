@@ -84,7 +84,7 @@ enum class InputMeaning : std::uint8_t {
 enum class ActsOn : std::uint8_t {
     Process,
     Links,  // cuts or restores links; sim::CutsAfter computes which
-    Timing, // changes the global timing or that of single links; see set_timing in raft/file/scenario/input_json.cpp
+    Timing, // changes the timing of the cluster, of single links or of one node
     Network,
     Message,
     Client,
@@ -126,7 +126,7 @@ struct TraitsOf {
     constexpr Traits operator()(const Heal&) const { return {Repair, Links}; }
     constexpr Traits operator()(const Loss& input) const { return {input.percent == 0 ? Setting : Fault, Network}; }
     constexpr Traits operator()(const Latency& input) const {
-        return {input.range == kSameAsCluster ? Setting : Fault, Timing, input.both ? Kind::SetUp : Kind::Single};
+        return {input.range ? Fault : Setting, Timing, input.both ? Kind::SetUp : Kind::Single};
     }
     constexpr Traits operator()(const Duplicate& input) const {
         return {input.percent == 0 ? Setting : Disturbance, Network};
@@ -140,9 +140,9 @@ struct TraitsOf {
     constexpr Traits operator()(const Load& input) const {
         return {ClientRequest, Client, input.per_second > 0 ? Kind::StartLoads : Kind::StopLoads};
     }
-    constexpr Traits operator()(const SetTiming& input) const {
-        return {Setting, Timing, input.only_for ? Kind::SetUp : Kind::Single};
-    }
+    constexpr Traits operator()(const SetTiming&) const { return {Setting, Timing}; }
+    constexpr Traits operator()(const SetOwnTimeout&) const { return {Setting, Timing, Kind::SetUp}; }
+    constexpr Traits operator()(const SetOwnDiskTime&) const { return {Setting, Timing, Kind::SetUp}; }
     constexpr Traits operator()(const EndWrite&) const { return {Trigger, Disk}; }
     constexpr Traits operator()(const SetTimeMode&) const { return {Setting, TimeMode}; }
     constexpr Traits operator()(const TakeSnapshot&) const { return {Maintenance, Disk, Kind::TakeSnapshots}; }
@@ -155,6 +155,10 @@ struct TraitsOf {
 inline InputTraits traits_of(const Input& input) {
     return std::visit(TraitsOf{}, input);
 }
+
+// Applies the input to the cluster's timing. Returns false if it does not set that timing, though it may set that of
+// single links or of one node.
+bool update_timing(const Input& input, Timing& timing);
 
 // ActsOn depends only on the input's type.
 template <class Kind>

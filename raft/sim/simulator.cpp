@@ -141,8 +141,7 @@ UnsavedState Simulator::stop(NodeId node) {
     UnsavedState unsaved = unsaved_state_of(server);
     server.up = false;
     server.paused = false;
-    server.backlog.clear();
-    server.older_backlog.clear();
+    server.backlog = {};
     unsaved.messages = drop_writes(node); // the held messages are dropped too
     server.timer = raft::Timer::Election;
     server.timer_due = kNever;
@@ -165,20 +164,14 @@ void Simulator::catch_up(NodeId node) {
 
 bool Simulator::catch_up_some(NodeId node) {
     Server& server = world_.servers[node];
-    const auto handle = [&](const std::vector<Server::BacklogEntry>& missed) {
-        for (const Server::BacklogEntry& late : missed) {
-            // If all three were due at once, the order is: the finished write, the message, the timer.
-            handle_overdue(node, late.arrived, late.arrived - 1);
-            step(node, make_received(node, late.in_flight.message), late.cause);
-        }
-    };
-    if (!server.older_backlog.empty()) {
-        const Server::BacklogBlock block = std::move(server.older_backlog.front());
-        server.older_backlog.erase(server.older_backlog.begin());
-        handle(*block.entries);
-        return false;
+    const bool has_more = server.backlog.is_shared();
+    const Backlog::Block missed = server.backlog.take_oldest();
+    for (const Backlog::Entry& late : *missed) {
+        // If all three were due at once, the order is: the finished write, the message, the timer.
+        handle_overdue(node, late.arrived, late.arrived - 1);
+        step(node, make_received(node, late.in_flight.message), late.cause);
     }
-    handle(std::exchange(server.backlog, {}));
+    if (has_more) return false;
     handle_overdue(node, world_.now, world_.now);
     return true;
 }
@@ -245,13 +238,9 @@ void Simulator::set_clock(NodeId node, int percent) {
 
 // The new timeout counts from the start of the running timer. If it has already elapsed, the timer fires in the next
 // tick.
-void Simulator::change_own_timeout(NodeId node, Range election) {
-    auto& timeouts = world_.own_timeouts;
-    timeouts.resize(world_.servers.size());
-    timeouts[node] = election == kSameAsCluster ? std::nullopt : std::optional(election);
-    if (std::ranges::none_of(timeouts, [](const auto& timeout) { return timeout.has_value(); })) timeouts.clear();
-
+void Simulator::change_own_timeout(NodeId node, std::optional<Range> election) {
     Server& server = world_.servers[node];
+    server.own_timeout = election;
     if (server.timer != raft::Timer::Election) return;
     if (server.frozen_timer.has_started()) {
         server.frozen_timer.remaining = std::max<Time>(timer_duration(server) - server.frozen_timer.elapsed, 1);

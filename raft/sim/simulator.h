@@ -74,8 +74,7 @@ class Simulator {
     void fire_timer_manually(NodeId node);
     void take_snapshot(NodeId node);
     void set_clock(NodeId node, int percent);
-    void change_own_timeout(NodeId node, Range election);
-    void change_own_disk_time(NodeId node, std::optional<Time> time);
+    void change_own_timeout(NodeId node, std::optional<Range> election);
     void change_members(NodeId leader, const raft::MembershipChangeRequested& request);
     void transfer_leadership(NodeId leader, NodeId to);
 

@@ -42,13 +42,6 @@ raft::Options options_of(const World& world, NodeId node) {
     return options;
 }
 
-void Simulator::change_own_disk_time(NodeId node, std::optional<Time> time) {
-    auto& times = world_.own_disk_times;
-    times.resize(world_.servers.size());
-    times[node] = time;
-    if (std::ranges::none_of(times, [](const auto& own) { return own.has_value(); })) times.clear();
-}
-
 // Queues a write of the node's persistent state. If a write already waits behind the one in progress, it is updated.
 void Simulator::queue_write(const Server& server) {
     const raft::Node& node = server.node;

@@ -101,8 +101,7 @@ std::optional<NodeId> leader_even_if_paused(const World& world) {
 std::vector<const raft::Message*> pending_messages(const World& world) {
     std::vector<const raft::Message*> messages;
     for (const Server& server : world.servers) {
-        server.for_each_unread(
-            [&](const Server::BacklogEntry& unread) { messages.push_back(&unread.in_flight.message); });
+        server.backlog.for_each([&](const Backlog::Entry& unread) { messages.push_back(&unread.in_flight.message); });
     }
     for (const InFlight* in_flight : world.network.in_flight()) {
         if (!in_flight->lost) messages.push_back(&in_flight->message);
@@ -115,17 +114,11 @@ std::vector<const raft::Message*> pending_messages(const World& world) {
 }
 
 bool share_long_backlogs(World& world) {
-    constexpr auto kBlockSize = static_cast<std::ptrdiff_t>(Server::BacklogBlock::kSize);
     bool is_any_long = false;
     for (Server& server : world.servers) {
-        if (server.unread_count() < kManyMessages) continue;
+        if (server.backlog.size() < kManyMessages) continue;
         is_any_long = true;
-        auto next = server.backlog.begin();
-        for (; server.backlog.end() - next >= kBlockSize; next += kBlockSize) {
-            server.older_backlog.push_back({std::make_shared<const std::vector<Server::BacklogEntry>>(
-                std::make_move_iterator(next), std::make_move_iterator(next + kBlockSize))});
-        }
-        server.backlog.erase(server.backlog.begin(), next);
+        server.backlog.share();
     }
     return is_any_long;
 }
@@ -134,7 +127,7 @@ std::optional<NodeId> node_of_long_resume(const World& world, const Input& input
     const auto* resume = std::get_if<Resume>(&input);
     if (resume == nullptr) return std::nullopt;
     const std::optional<NodeId> node = resume->node == kTheLeader ? leader_even_if_paused(world) : resume->node;
-    return node && !world.servers[*node].older_backlog.empty() ? node : std::nullopt;
+    return node && world.servers[*node].backlog.is_shared() ? node : std::nullopt;
 }
 
 const Client* find_client(const World& world, raft::ClientId id) {

@@ -5,13 +5,13 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
-#include <memory>
 #include <optional>
 #include <vector>
 
 #include "raft/core/effects.h"
 #include "raft/core/message.h"
 #include "raft/core/node.h"
+#include "raft/sim/backlog.h"
 #include "raft/sim/client.h"
 #include "raft/sim/config.h"
 #include "raft/sim/input.h"
@@ -67,38 +67,15 @@ struct Server {
     Time role_since = 0; // when the role last changed
     Time up_since = 0;   // when the process last started or stopped
     Recent recent;
-    int clock_percent = 100; // the speed of its timers
+    int clock_percent = 100;           // the speed of its timers
+    std::optional<Range> own_timeout;  // replaces the cluster's election timeout
+    std::optional<Time> own_disk_time; // replaces the cluster's duration of a disk write
     Lease lease;
 
-    // A message that arrived while the process was paused.
-    struct BacklogEntry {
-        Time arrived = 0;
-        std::uint64_t cause = 0; // the number of its delivery event
-        InFlight in_flight;
-        friend bool operator==(const BacklogEntry&, const BacklogEntry&) = default;
-    };
-    std::vector<BacklogEntry> backlog;
+    Backlog backlog; // what arrived while the process was paused
 
     // Only in an imported trace: it is not known why the server is absent. `up` is false, and `node` is its last state.
     bool silent = false;
-
-    // Consecutive messages of a backlog, which all copies of the world share.
-    struct BacklogBlock {
-        static constexpr std::size_t kSize = 256;
-        std::shared_ptr<const std::vector<BacklogEntry>> entries;
-        friend bool operator==(const BacklogBlock& a, const BacklogBlock& b) { return *a.entries == *b.entries; }
-    };
-    // The unread messages that precede those in `backlog`. It stays empty unless share_long_backlogs() is called.
-    std::vector<BacklogBlock> older_backlog = {};
-
-    // These two cover both parts of the backlog. The oldest message is visited first.
-    std::size_t unread_count() const { return older_backlog.size() * BacklogBlock::kSize + backlog.size(); }
-    template <class Visit>
-    void for_each_unread(const Visit& visit) const {
-        for (const BacklogBlock& block : older_backlog)
-            std::ranges::for_each(*block.entries, visit);
-        std::ranges::for_each(backlog, visit);
-    }
 
     friend bool operator==(const Server&, const Server&) = default;
 };
@@ -134,8 +111,6 @@ struct World {
     std::uint64_t events = 0;      // the number of the newest event, whether or not there was a listener
     RecentLosses losses;
     Scratch scratch;
-    std::vector<std::optional<Range>> own_timeouts = {};  // election timeouts by node; empty while no node has its own
-    std::vector<std::optional<Time>> own_disk_times = {}; // likewise the durations of disk writes
 
     int node_count() const { return static_cast<int>(servers.size()); }
 
@@ -164,8 +139,8 @@ bool valid(const World& world, const Input& input);
 // Returns whether the input would change anything. The UI uses this to mark controls that would not.
 bool has_effect(const World& world, const Input& input);
 
-// Returns the number of the message that a Deliver, Drop, Delay or Copy means now, or 0 if its link has none.
-MessageId message_meant(const World& world, MessageId number, const OldestOnLink& link);
+// Returns the message in flight that the selector means now, or nullptr.
+const InFlight* find_message(const World& world, const MessageSelector& selector);
 
 // Returns whether the server has a timer. A follower that is not a member has none, as it may not start an election.
 bool has_timer(const Server& server);
@@ -205,12 +180,11 @@ std::uint64_t digest(const World& world);
 // A backlog of this many messages is long. So many messages in flight, such as the replies to them, are a burst.
 inline constexpr std::size_t kManyMessages = 4096;
 
-// Moves most of each long backlog to Server::older_backlog, so that the world is cheap to copy. The world then plays
-// the same and has the same digest(), but is not equal to one whose backlog is divided elsewhere. Returns whether any
-// backlog is long.
+// Shares each long backlog, so that the world is cheap to copy. Its value stays the same. Returns whether any backlog
+// is long.
 bool share_long_backlogs(World& world);
 
-// Returns the node that the input would resume, if that node has an older_backlog.
+// Returns the node that the input would resume, if that node's backlog is shared.
 std::optional<NodeId> node_of_long_resume(const World& world, const Input& input);
 
 inline bool has_burst(const World& world) {
@@ -246,33 +220,29 @@ inline std::size_t count_held_messages(const World& world, NodeId node) {
 
 // --- A node's own timeout, disk and clock ---
 
-inline std::optional<Range> own_timeout(const World& world, NodeId node) {
-    return world.own_timeouts.empty() ? std::nullopt : world.own_timeouts[node];
-}
-
 // Returns the range from which the node draws its election timeouts, on its own clock.
 inline Range election_timeout(const World& world, NodeId node) {
-    return own_timeout(world, node).value_or(world.config.timing.election);
+    return world.servers[node].own_timeout.value_or(world.config.timing.election);
 }
 
 // Returns the smallest range that contains the election timeouts of all nodes. Its lower end is the "minimum election
 // timeout" of §6, on which leases depend.
 inline Range election_timeouts(const World& world) {
     Range all = election_timeout(world, 0);
-    for (NodeId node = 1; node < world.own_timeouts.size(); ++node) {
+    for (NodeId node = 1; node < world.node_count(); ++node) {
         const Range range = election_timeout(world, node);
         all = {std::min(all.min, range.min), std::max(all.max, range.max)};
     }
     return all;
 }
 
-inline std::optional<Time> own_disk_time(const World& world, NodeId node) {
-    return world.own_disk_times.empty() ? std::nullopt : world.own_disk_times[node];
+inline bool has_own_disk_times(const World& world) {
+    return std::ranges::any_of(world.servers, [](const Server& server) { return server.own_disk_time.has_value(); });
 }
 
 // Returns how long a write takes that the node's disk begins now. With 0, writes are immediate.
 inline Time disk_time(const World& world, NodeId node) {
-    return own_disk_time(world, node).value_or(world.config.timing.disk);
+    return world.servers[node].own_disk_time.value_or(world.config.timing.disk);
 }
 
 // Converts a duration from simulated time to the node's clock.

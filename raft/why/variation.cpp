@@ -13,7 +13,10 @@ bool is_repair(const sim::Input& input) {
 }
 
 bool is_fault_or_timing(const sim::Input& input) {
-    return is_fault(input) || std::holds_alternative<sim::SetTiming>(input);
+    // A latency counts only as a fault, which it is not if it returns links to the cluster's timing.
+    const bool sets_timing =
+        sim::traits_of(input).acts_on == sim::ActsOn::Timing && !std::holds_alternative<sim::Latency>(input);
+    return is_fault(input) || sets_timing;
 }
 
 raft::NodeId stopped_by(const sim::Input& input) {
@@ -48,17 +51,12 @@ std::vector<sim::TimedInput> without_inputs(const sim::InputSequence& original, 
     sim::Timing with_remaining = initial_timing;
     for (std::size_t i = 0; i < original.size(); ++i) {
         const sim::Timing before = with_all;
-        const auto* set = std::get_if<sim::SetTiming>(&original[i].input);
-        const auto* latency = std::get_if<sim::Latency>(&original[i].input);
-        const bool sets_all_links = latency != nullptr && !latency->from && !latency->to;
-        const bool sets_all_nodes = set != nullptr && !set->only_for;
-        if (sets_all_nodes) with_all = set->timing;
-        if (sets_all_links) with_all.latency = latency->range;
+        sim::update_timing(original[i].input, with_all);
         if (omitted[i]) continue;
         with_remaining = with_change(with_remaining, before, with_all);
-        if (sets_all_links) with_remaining.latency = latency->range;
-        remaining.push_back(original[i]);
-        if (sets_all_nodes) remaining.back().input = sim::SetTiming{with_remaining};
+        sim::Input& kept = remaining.emplace_back(original[i]).input;
+        if (auto* set = std::get_if<sim::SetTiming>(&kept)) set->timing = with_remaining;
+        sim::update_timing(kept, with_remaining);
     }
     return remaining;
 }

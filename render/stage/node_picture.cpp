@@ -68,9 +68,9 @@ std::string status_text(const StageCanvas& canvas, raft::NodeId node) {
     const Catalog& catalog = canvas.catalog;
     if (!server.up && !sim::Capabilities(canvas.world).knows_all_events()) return {}; // an imported trace has no disks
     if (!server.up) return std::string(catalog.get("stage.on_disk"));
-    if (server.paused && server.unread_count() == 0) return std::string(catalog.get("stage.paused"));
+    if (server.paused && server.backlog.size() == 0) return std::string(catalog.get("stage.paused"));
     if (server.paused) {
-        return catalog.fill("stage.paused_backlog", {{"count", std::to_string(server.unread_count())}});
+        return catalog.fill("stage.paused_backlog", {{"count", std::to_string(server.backlog.size())}});
     }
     if (!sim::Capabilities(canvas.world).knows_timing()) return {}; // an imported trace has no timers
     if (!sim::has_timer(server) || !canvas.is_highlighted(node, NodePart::Timer)) return {};

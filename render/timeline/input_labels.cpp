@@ -59,13 +59,12 @@ class InputLabeler {
         return percent(input.percent == 0 ? "timeline.no_duplicate" : "timeline.duplicate", input.percent);
     }
     std::string operator()(const sim::Latency& input) const {
-        if (input.range == sim::kSameAsCluster)
-            return catalog_.fill("input.cluster_latency", {{"where", link_text(input)}});
+        if (!input.range) return catalog_.fill("input.cluster_latency", {{"where", link_text(input)}});
         if (input.from || input.to) {
             return catalog_.fill("timeline.latency_link",
-                                 {{"link", link_text(input)}, {"range", milliseconds(input.range)}});
+                                 {{"link", link_text(input)}, {"range", milliseconds(*input.range)}});
         }
-        return catalog_.fill("timeline.latency", {{"range", milliseconds(input.range)}});
+        return catalog_.fill("timeline.latency", {{"range", milliseconds(*input.range)}});
     }
     std::string operator()(const sim::Deliver&) const { return std::string(catalog_.get("timeline.deliver")); }
     std::string operator()(const sim::Delay& input) const {
@@ -81,8 +80,13 @@ class InputLabeler {
                              {{"client", std::to_string(input.client)}, {"rate", std::to_string(input.per_second)}});
     }
     std::string operator()(const sim::Retry&) const { return std::string(catalog_.get("timeline.retry")); }
+    std::string operator()(const sim::SetOwnTimeout& input) const {
+        return own_timing_text(name(input.node), input, catalog_);
+    }
+    std::string operator()(const sim::SetOwnDiskTime& input) const {
+        return own_timing_text(name(input.node), input, catalog_);
+    }
     std::string operator()(const sim::SetTiming& input) const {
-        if (input.only_for) return own_timing_text(name(*input.only_for), input, catalog_);
         return catalog_.fill("timeline.timing", {{"election", milliseconds(input.timing.election)},
                                                  {"heartbeat", milliseconds(input.timing.heartbeat)},
                                                  {"latency", milliseconds(input.timing.latency)}});
@@ -135,15 +139,14 @@ class InputLabeler {
 
 } // namespace
 
-std::string own_timing_text(const std::string& node, const sim::SetTiming& input, const Catalog& catalog) {
-    if (input.is_disk_time) {
-        const std::optional<sim::Time> time = sim::own_disk_time(input);
-        return catalog.fill(time ? "input.own_disk_time" : "input.cluster_disk_time",
-                            {{"node", node}, {"time", milliseconds(time.value_or(0))}});
-    }
-    const sim::Range timeout = input.timing.election;
-    return catalog.fill(timeout == sim::kSameAsCluster ? "input.cluster_timeout" : "input.own_timeout",
-                        {{"node", node}, {"time", milliseconds(timeout)}});
+std::string own_timing_text(const std::string& node, const sim::SetOwnTimeout& input, const Catalog& catalog) {
+    if (!input.election) return catalog.fill("input.cluster_timeout", {{"node", node}});
+    return catalog.fill("input.own_timeout", {{"node", node}, {"time", milliseconds(*input.election)}});
+}
+
+std::string own_timing_text(const std::string& node, const sim::SetOwnDiskTime& input, const Catalog& catalog) {
+    if (!input.time) return catalog.fill("input.cluster_disk_time", {{"node", node}});
+    return catalog.fill("input.own_disk_time", {{"node", node}, {"time", milliseconds(*input.time)}});
 }
 
 std::string input_label(const sim::Input& input, int nodes, const Catalog& catalog) {

@@ -17,7 +17,8 @@ std::string input_label(const sim::Input& input, int nodes, const Catalog& catal
 std::string input_group_label(std::span<const sim::Input> inputs, int nodes, const sim::Groups& after,
                               const Catalog& catalog);
 
-// Describes the result of sim::set_own_timeout() or sim::set_own_disk_time() for the node with this name.
-std::string own_timing_text(const std::string& node, const sim::SetTiming& input, const Catalog& catalog);
+// These describe the input, whose node has the name `node`.
+std::string own_timing_text(const std::string& node, const sim::SetOwnTimeout& input, const Catalog& catalog);
+std::string own_timing_text(const std::string& node, const sim::SetOwnDiskTime& input, const Catalog& catalog);
 
 } // namespace render

@@ -265,16 +265,16 @@ MarkStyle term_style(const TimelineCanvas& canvas, const MarkGroup& group) {
 }
 
 MarkStyle bookmark_style(const TimelineCanvas& canvas, const sim::Bookmark& bookmark) {
-    return {.at = bookmark.at,
+    return {.at = bookmark.at(),
             .rank = MarkRank::BookmarkOrLease,
             .line = canvas.theme.accent,
             .text_color = canvas.theme.text,
             .label = bookmark.name,
             .box = {},
             .item = {.kind = TimelineItem::Kind::Bookmark,
-                     .at = bookmark.at,
-                     .ended = bookmark.at,
-                     .target = TimeTarget{bookmark.at}},
+                     .at = bookmark.at(),
+                     .ended = bookmark.at(),
+                     .target = TimeTarget{bookmark.at()}},
             .is_bookmark = true};
 }
 
@@ -323,7 +323,8 @@ std::vector<MarkStyle> mark_styles(const TimelineCanvas& canvas) {
         style.text_color = canvas.theme.muted_text;
     }
     for (const sim::Bookmark& bookmark : canvas.bookmarks) {
-        if (bookmark.at >= canvas.from && bookmark.at <= canvas.to) styles.push_back(bookmark_style(canvas, bookmark));
+        if (bookmark.at() >= canvas.from && bookmark.at() <= canvas.to)
+            styles.push_back(bookmark_style(canvas, bookmark));
     }
     for (const Alarm& alarm : canvas.alarms) {
         if (alarm.at >= canvas.from && alarm.at <= canvas.to) styles.push_back(alarm_style(canvas, alarm));

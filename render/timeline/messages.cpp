@@ -142,7 +142,7 @@ class Reader {
     void on_input(const history::Page& page, const history::Record& record) {
         const sim::Input& input = page.input_of(record);
         if (const auto* delay = std::get_if<sim::Delay>(&input)) {
-            const auto found = find_arrow(result_.arrows, delay->message);
+            const auto found = find_arrow(result_.arrows, std::get<sim::MessageId>(delay->message));
             if (found != result_.arrows.end() && found->ended != sim::kNever) found->ended += delay->by;
         }
         if (std::holds_alternative<sim::SetTimeMode>(input)) forget_due_times();

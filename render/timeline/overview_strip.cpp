@@ -137,7 +137,7 @@ class OverviewStripPainter {
     void draw_bookmarks() {
         const float size = 0.5F * em_;
         for (const sim::Bookmark& bookmark : options_.bookmarks) {
-            const float x = x_of(bookmark.at);
+            const float x = x_of(bookmark.at());
             const float top = rect_.y - 0.12F * em_;
             scene_.shapes.emplace_back(Line{{x, top}, {x, rect_.bottom() + 0.12F * em_}, {theme_.accent, 0.12F * em_}});
             scene_.shapes.emplace_back(Polygon{.points = {{x, top}, {x - size, top + size / 2}, {x, top + size}},

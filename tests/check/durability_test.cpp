@@ -129,7 +129,7 @@ sim::testing::RandomScenario rapid_leader_changes(std::uint64_t seed) {
         if (random.chance(70)) add(sim::testing::random_partition(random));
         if (random.chance(40)) add(sim::Pause{random_node()});
         if (const raft::NodeId to = random_node(); to != node && random.chance(40))
-            add(sim::Latency{{50 * kMs, 200 * kMs}, node, to});
+            add(sim::Latency{sim::Range{50 * kMs, 200 * kMs}, node, to});
         if (random.chance(60)) add(sim::Request{round, node, {raft::Op::Set, round}});
         if (seed % 2 == 0 && random.chance(40))
             add(sim::ChangeMembers{{random_node(), random_node(), random_node()}, random.chance(50)});

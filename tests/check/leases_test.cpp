@@ -59,9 +59,9 @@ TEST(KnownMistake, lease_survives_a_leadership_transfer) {
     schedule.config.options.extensions = {raft::Rule::BeginTermWithNoOp, raft::Rule::DisregardCandidates,
                                           raft::Rule::ReadByLease};
     schedule.inputs = {{0, sim::FireTimer{A}},
-                       {300 * kMs, sim::Latency{{400 * kMs, 400 * kMs}, A, B}},
+                       {300 * kMs, sim::Latency{sim::Range{400 * kMs, 400 * kMs}, A, B}},
                        {300 * kMs, sim::TransferLeadership{B}},
-                       {300 * kMs, sim::Latency{{kMs, kMs}, {}, {}}},
+                       {300 * kMs, sim::Latency{sim::Range{kMs, kMs}, {}, {}}},
                        {699 * kMs, sim::Cut{B, A, false}},
                        {701 * kMs, sim::Isolate{A}},
                        {710 * kMs, sim::Request{2, B, {raft::Op::Set, 2}}},

@@ -118,7 +118,7 @@ TEST(Stored, futures_and_moments_still_have_their_names) {
     const auto& scenario = std::get<file::Scenario>(read);
     EXPECT_EQ(scenario.branches.at(0).name, "B stops instead");
     EXPECT_EQ(scenario.bookmarks.at(1).name, "B is back soon");
-    EXPECT_EQ(scenario.bookmarks.at(1).at, 250 * sim::kMillisecond);
+    EXPECT_EQ(scenario.bookmarks.at(1).at(), 250 * sim::kMillisecond);
     EXPECT_EQ(scenario.current_branch, 2U);
 }
 

@@ -86,7 +86,7 @@ class RandomWalk {
         if (!pending.empty() && random_.chance(70)) {
             const sim::Input input = random_.chance(60) ? pending.back().input : pick(pending).input;
             const auto* delivery = std::get_if<sim::Deliver>(&input);
-            if (delivery == nullptr || world().network.find(delivery->message)->lost || random_.chance(80))
+            if (delivery == nullptr || sim::find_message(world(), delivery->message)->lost || random_.chance(80))
                 return input;
             return random_.chance(70) ? sim::Input(sim::Drop{delivery->message}) : sim::Copy{delivery->message};
         }

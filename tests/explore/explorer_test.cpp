@@ -212,21 +212,21 @@ TEST(Explorer, continues_a_timed_run_and_keeps_its_past) {
 // A wins term 1 of three nodes in manual mode, with B's vote.
 Moment after_first_election(const std::vector<sim::Input>& more) {
     Moment moment{.config = {.options = {.nodes = 3}, .time_mode = sim::TimeMode::Manual}, .at = 10};
-    moment.inputs = {{1, sim::FireTimer{0}}, {2, sim::Deliver{1}}, {3, sim::Deliver{3}}};
+    moment.inputs = {{1, sim::FireTimer{0}}, {2, sim::Deliver{1U}}, {3, sim::Deliver{3U}}};
     for (const sim::Input& input : more)
         moment.inputs.push_back({4, input});
     return moment;
 }
 
 TEST(Explorer, remembers_a_leader_that_stopped_before_the_search) {
-    const Moment moment = after_first_election({sim::Drop{2}, sim::Drop{4}, sim::Drop{5}, sim::Kill{0}});
+    const Moment moment = after_first_election({sim::Drop{2U}, sim::Drop{4U}, sim::Drop{5U}, sim::Kill{0}});
     EXPECT_TRUE(explored({.flaws = {Rule::VoteOncePerTerm}, .from = moment, .terms = 1, .log = 0}).finding());
 }
 
 TEST(Explorer, a_repeated_request_replaces_a_vote_that_was_lost_before_the_search) {
     Moment moment = after_first_election({});
     moment.inputs = {
-        {1, sim::FireTimer{0}}, {2, sim::Drop{2}}, {2, sim::Copy{1}}, {3, sim::Deliver{1}}, {4, sim::Drop{4}}};
+        {1, sim::FireTimer{0}}, {2, sim::Drop{2U}}, {2, sim::Copy{1U}}, {3, sim::Deliver{1U}}, {4, sim::Drop{4U}}};
     EXPECT_TRUE(explored({.flaws = {}, .from = moment, .goal = condition(R"({"leader": "A"})"), .terms = 1, .log = 0})
                     .finding());
 }

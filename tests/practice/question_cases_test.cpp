@@ -69,7 +69,7 @@ TEST(QuestionCases, a_run_from_possible_logs_reaches_the_state_of_the_node_and_t
                 logs.push_back({terms_of(disk.log), disk.current_term});
             EXPECT_TRUE(possibility_of(logs).run) << write_logs(logs);
             history::Run run(quiz.scenario->config, quiz.scenario->inputs);
-            EXPECT_TRUE(run.at(*quiz.scenario->now).servers[quiz.node.id].node == quiz.node);
+            EXPECT_TRUE(run.at(quiz.scenario->now->at).servers[quiz.node.id].node == quiz.node);
             EXPECT_TRUE(run.at(*quiz.scenario->until).servers[quiz.node.id].node == quiz.after);
         });
     }

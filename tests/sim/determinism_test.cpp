@@ -129,7 +129,11 @@ TEST(Digest, changes_with_every_part_of_the_world) {
         [](World& w) { w.servers[B].timer = raft::Timer::Heartbeat; },
         [](World& w) { ++w.servers[B].role_since; },
         [](World& w) { ++w.servers[B].up_since; },
-        [](World& w) { w.servers[B].backlog.emplace_back(); },
+        [](World& w) { w.servers[B].backlog.push_back({}); },
+        [](World& w) {
+            w.servers[B].own_timeout = Range{kSecond, kSecond};
+        },
+        [](World& w) { w.servers[B].own_disk_time = 0; },
         [](World& w) { ++w.servers[B].node.current_term; },
         [](World& w) { w.servers[B].node.voted_for = B; },
         [](World& w) { w.servers[B].node.role = raft::Role::Candidate; },

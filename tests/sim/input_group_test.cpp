@@ -65,7 +65,7 @@ TEST(InputGroup, same_input_for_several_nodes_forms_a_group) {
     expect_group({Restart{0}, Resume{2}}, Kind::RestartAndResume, raft::NodeSet{0, 2});
     expect_group({Pause{0}, Pause{2}}, Kind::Pause, raft::NodeSet{0, 2});
     expect_group({FireTimer{0}, FireTimer{2}}, Kind::FireTimers, raft::NodeSet{0, 2});
-    expect_group({Drop{1}, Drop{2}}, Kind::Drop);
+    expect_group({Drop{1U}, Drop{2U}}, Kind::Drop);
 }
 
 TEST(InputGroup, inputs_of_different_kinds_have_no_common_name) {

@@ -22,7 +22,7 @@ TEST(Valid, nodes_must_exist_in_the_world) {
         {RestoreLink{E, A, true}, RestoreLink{kOutside, A, true}},
         {Loss{10, E, A}, Loss{10, kOutside, A}},
         {Loss{10, {}, E}, Loss{10, {}, kOutside}},
-        {Latency{{0, 5}, E, {}}, Latency{{0, 5}, kOutside, {}}},
+        {Latency{Range{0, 5}, E, {}}, Latency{Range{0, 5}, kOutside, {}}},
         {Request{1, E, {}}, Request{1, kOutside, {}}},
     };
     for (const auto& [inside, outside] : valid_and_invalid) {
@@ -37,7 +37,7 @@ TEST(Valid, links_from_a_node_to_itself_are_invalid) {
     EXPECT_FALSE(valid(world, Cut{A, A, true}));
     EXPECT_FALSE(valid(world, RestoreLink{B, B, false}));
     EXPECT_FALSE(valid(world, Loss{10, C, C}));
-    EXPECT_FALSE(valid(world, Latency{{0, 5}, C, C}));
+    EXPECT_FALSE(valid(world, Latency{Range{0, 5}, C, C}));
 }
 
 TEST(Valid, numbers_must_be_in_range) {
@@ -50,13 +50,13 @@ TEST(Valid, numbers_must_be_in_range) {
         EXPECT_FALSE(valid(world, Loss{percent, {}, {}}));
         EXPECT_FALSE(valid(world, Duplicate{percent}));
     }
-    EXPECT_TRUE(valid(world, Latency{{0, 0}, {}, {}}));
-    EXPECT_TRUE(valid(world, Latency{{0, kMaxTiming}, {}, {}}));
-    EXPECT_FALSE(valid(world, Latency{{-1, 5}, {}, {}}));
-    EXPECT_FALSE(valid(world, Latency{{6, 5}, {}, {}}));
-    EXPECT_FALSE(valid(world, Latency{{0, kMaxTiming + 1}, {}, {}}));
-    EXPECT_FALSE(valid(world, Deliver{0}));
-    EXPECT_FALSE(valid(world, Drop{0}));
+    EXPECT_TRUE(valid(world, Latency{Range{0, 0}, {}, {}}));
+    EXPECT_TRUE(valid(world, Latency{Range{0, kMaxTiming}, {}, {}}));
+    EXPECT_FALSE(valid(world, Latency{Range{-1, 5}, {}, {}}));
+    EXPECT_FALSE(valid(world, Latency{Range{6, 5}, {}, {}}));
+    EXPECT_FALSE(valid(world, Latency{Range{0, kMaxTiming + 1}, {}, {}}));
+    EXPECT_FALSE(valid(world, Deliver{0U}));
+    EXPECT_FALSE(valid(world, Drop{0U}));
     EXPECT_TRUE(valid(world, Request{1, {}, {}}));
     EXPECT_TRUE(valid(world, Request{kMaxClientId, {}, {}}));
     EXPECT_FALSE(valid(world, Request{0, {}, {}}));
@@ -94,8 +94,8 @@ TEST(HasEffect, repeated_input_has_no_effect) {
         {Loss{0, {}, {}}, Loss{20, {}, {}}},
         {Loss{0, A, {}}, Loss{20, A, {}}},
         {Duplicate{0}, Duplicate{20}},
-        {Latency{Timing{}.latency, {}, {}}, Latency{{1, 2}, A, B}},
-        {Latency{Timing{}.latency, {}, {}}, Latency{{1, 2}, {}, {}}},
+        {Latency{Timing{}.latency, {}, {}}, Latency{Range{1, 2}, A, B}},
+        {Latency{Timing{}.latency, {}, {}}, Latency{Range{1, 2}, {}, {}}},
         {SetTiming{}, SetTiming{Timing{.heartbeat = 20 * kMillisecond}}},
     };
     for (const auto& [undo, input] : undo_and_do) {
@@ -131,13 +131,13 @@ TEST(HasEffect, timer_of_a_stopped_or_paused_node_cannot_fire) {
 
 TEST(HasEffect, deliver_and_drop_need_a_message_in_flight) {
     WatchedWorld world(config_for(5));
-    EXPECT_FALSE(has_effect(world.world, Deliver{1}));
+    EXPECT_FALSE(has_effect(world.world, Deliver{1U}));
     world.apply(FireTimer{A});
-    EXPECT_TRUE(has_effect(world.world, Deliver{1}));
-    EXPECT_TRUE(has_effect(world.world, Drop{4}));
-    EXPECT_FALSE(has_effect(world.world, Drop{5}));
-    world.apply(Drop{4});
-    EXPECT_FALSE(has_effect(world.world, Deliver{4}));
+    EXPECT_TRUE(has_effect(world.world, Deliver{1U}));
+    EXPECT_TRUE(has_effect(world.world, Drop{4U}));
+    EXPECT_FALSE(has_effect(world.world, Drop{5U}));
+    world.apply(Drop{4U});
+    EXPECT_FALSE(has_effect(world.world, Deliver{4U}));
 }
 
 TEST(Deliver, delivers_before_the_due_time_in_timed_mode) {

@@ -56,11 +56,11 @@ TEST(Latency, messages_due_together_arrive_in_the_order_of_sending) {
 
 TEST(Latency, link_keeps_its_own_latency_until_one_is_set_for_all) {
     WatchedWorld world(config_with_latency({10 * kMillisecond, 10 * kMillisecond}));
-    world.apply(Latency{{40 * kMillisecond, 40 * kMillisecond}, A, B});
+    world.apply(Latency{Range{40 * kMillisecond, 40 * kMillisecond}, A, B});
     world.apply(FireTimer{A});
     EXPECT_EQ(world.events_on_link(A, B, "message_sent").at(0).due, 40 * kMillisecond);
     EXPECT_EQ(world.events_on_link(A, C, "message_sent").at(0).due, 10 * kMillisecond);
-    world.apply(Latency{{20 * kMillisecond, 20 * kMillisecond}, {}, {}});
+    world.apply(Latency{Range{20 * kMillisecond, 20 * kMillisecond}, {}, {}});
     world.take_events();
     world.apply(FireTimer{A});
     EXPECT_EQ(world.events_on_link(A, B, "message_sent").at(0).due, 20 * kMillisecond);

@@ -52,7 +52,7 @@ inline Input random_input(Random& random, int nodes) {
         case 7: return Heal{};
         case 8: return Loss{static_cast<int>(random.between(0, 50)), {}, {}};
         case 9: return Duplicate{static_cast<int>(random.between(0, 50))};
-        case 10: return Latency{{random.between(0, 5'000), random.between(5'000, 60'000)}, {}, {}};
+        case 10: return Latency{Range{random.between(0, 5'000), random.between(5'000, 60'000)}, {}, {}};
         case 11: return nodes > 1 ? Input{RestoreLink{chosen, other, random.chance(50)}} : Input{Heal{}};
         case 12: return random_partition(random);
         case 13: return SetTiming{random_timing(random)};

@@ -43,7 +43,7 @@ TEST(TheLeader, in_an_input_without_a_leader_changes_nothing) {
                                     Pause{kTheLeader},        Resume{kTheLeader},
                                     FireTimer{kTheLeader},    Isolate{kTheLeader},
                                     Cut{kTheLeader, B},       RestoreLink{A, kTheLeader},
-                                    Loss{50, kTheLeader, {}}, Latency{{1, 2}, {}, kTheLeader}};
+                                    Loss{50, kTheLeader, {}}, Latency{Range{1, 2}, {}, kTheLeader}};
     for (const Input& input : inputs) {
         EXPECT_TRUE(valid(world.world, input)) << name_of(input);
         EXPECT_FALSE(has_effect(world.world, input)) << name_of(input);

@@ -167,7 +167,8 @@ std::set<std::string> pending_choices(const World& world) {
 
 std::string describe(const Input& input) {
     std::string text(name_of(input));
-    if (const auto* deliver = std::get_if<Deliver>(&input)) return text + " " + std::to_string(deliver->message);
+    if (const auto* deliver = std::get_if<Deliver>(&input))
+        return text + " " + std::to_string(std::get<MessageId>(deliver->message));
     if (const auto* retry = std::get_if<Retry>(&input)) return text + " " + std::to_string(retry->client);
     if (const auto* fire = std::get_if<FireTimer>(&input))
         return text + " " + std::string(1, raft::name_of(fire->node));

@@ -248,14 +248,15 @@ class RunGenerator {
         switch (random_.between(0, 2)) {
             case 0: return Loss{static_cast<int>(random_.between(0, 5) * 10), from, to};
             case 1: return Duplicate{static_cast<int>(random_.between(0, 5) * 10)};
-            default: return Latency{{milliseconds(0, 20), milliseconds(20, 120)}, from, to};
+            default: return Latency{Range{milliseconds(0, 20), milliseconds(20, 120)}, from, to};
         }
     }
 
     Input message_fault() {
         std::vector<MessageId> in_flight;
         for (const Choice& choice : choices(world())) {
-            if (const auto* deliver = std::get_if<Deliver>(&choice.input)) in_flight.push_back(deliver->message);
+            if (const auto* deliver = std::get_if<Deliver>(&choice.input))
+                in_flight.push_back(std::get<MessageId>(deliver->message));
         }
         const MessageId message = in_flight.empty() ? 1 : pick(in_flight);
         switch (random_.between(0, 4)) {

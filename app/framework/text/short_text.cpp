@@ -34,8 +34,9 @@ std::string link_text(const auto& link, const Catalog& catalog) {
 
 // "12", or "A → B" if the input gives the link of its message.
 std::string message_reference(const auto& input, const Catalog& catalog) {
-    if (input.message != 0) return std::to_string(input.message);
-    return node_name(*input.oldest_on.from, catalog) + " → " + node_name(*input.oldest_on.to, catalog);
+    const auto* link = std::get_if<sim::OldestOnLink>(&input.message);
+    if (link == nullptr) return std::to_string(std::get<sim::MessageId>(input.message));
+    return node_name(link->from, catalog) + " → " + node_name(link->to, catalog);
 }
 
 } // namespace
@@ -165,10 +166,9 @@ std::string input_text(const sim::Input& input, int nodes, const Catalog& catalo
                                     {{"percent", std::to_string(i.percent)}, {"where", scope_text(i, catalog)}});
             },
             [&](const sim::Latency& i) {
-                if (i.range == sim::kSameAsCluster)
-                    return catalog.fill("input.cluster_latency", {{"where", scope_text(i, catalog)}});
+                if (!i.range) return catalog.fill("input.cluster_latency", {{"where", scope_text(i, catalog)}});
                 return catalog.fill("input.latency",
-                                    {{"range", render::milliseconds(i.range)}, {"where", scope_text(i, catalog)}});
+                                    {{"range", render::milliseconds(*i.range)}, {"where", scope_text(i, catalog)}});
             },
             [&](const sim::Duplicate& i) {
                 return catalog.fill(i.percent == 0 ? "input.no_duplicate" : "input.duplicate",
@@ -206,9 +206,12 @@ std::string input_text(const sim::Input& input, int nodes, const Catalog& catalo
             [&](const sim::SetTimeMode& i) {
                 return std::string(catalog.get(i.time_mode == sim::TimeMode::Manual ? "input.by_hand" : "input.timed"));
             },
-            [&](const sim::SetTiming& i) {
-                if (!i.only_for) return timing_text(nullptr, i.timing, catalog);
-                return render::own_timing_text(node_name(*i.only_for, catalog), i, catalog);
+            [&](const sim::SetTiming& i) { return timing_text(nullptr, i.timing, catalog); },
+            [&](const sim::SetOwnTimeout& i) {
+                return render::own_timing_text(node_name(i.node, catalog), i, catalog);
+            },
+            [&](const sim::SetOwnDiskTime& i) {
+                return render::own_timing_text(node_name(i.node, catalog), i, catalog);
             },
         },
         input);

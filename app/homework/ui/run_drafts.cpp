@@ -56,7 +56,7 @@ Actions continue_lesson_draft(const Workspace& workspace, const std::string& key
     const auto& run = std::get<file::Scenario>(read);
     Document document(run, {}, last.speed_of_next_run());
     document.session().make_undoable();
-    document.session().show_as_saved({run.now.value_or(0), run.now_actions});
+    document.session().show_as_saved(run.now.value_or(0));
     take_over_lesson_draft(teaching, document, key);
     return {PushScreen{std::make_shared<RunScreen>(workspace, std::move(document), nullptr)},
             ShowDialog{PlayDialog::SaveLesson}};

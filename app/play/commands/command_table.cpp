@@ -265,7 +265,7 @@ Outcome bookmark(const CommandState& state) {
     if (!state.policy().has_bookmarks) return unavailable("keys.why_bookmark_led");
     const sim::Time now = state.session.now();
     if (const sim::Bookmark* existing = state.session.bookmark_at(now))
-        return only_if(state.session.is_at(existing->position()), SetBookmark{now, {}}, "keys.why_bookmark_taken");
+        return only_if(state.session.is_at(existing->position), SetBookmark{now, {}}, "keys.why_bookmark_taken");
     Outcome outcome{{SetBookmark{state.session.position(), seconds_text(now)}}};
     if (!outcome_of(Command::SaveLesson, state).why_not)
         outcome.actions.emplace_back(ShowNotice{{.key = "save_lesson.bookmark_set"}});

@@ -45,16 +45,17 @@ Actions drop(const ManualMode& manual, const ViewState& view_state) {
 }
 
 render::Target target_of(const sim::Choice& choice) {
-    return std::visit(
-        raft::Overloaded{
-            [](const sim::Deliver& deliver) -> render::Target { return render::MessageTarget{deliver.message}; },
-            [](const sim::Retry& retry) -> render::Target { return render::ClientTarget{retry.client}; },
-            [](const auto& input) -> render::Target {
-                if constexpr (requires { input.node; }) return render::NodeTarget{input.node};
-                return render::TimeTarget{};
-            },
-        },
-        choice.input);
+    return std::visit(raft::Overloaded{
+                          [](const sim::Deliver& deliver) -> render::Target {
+                              return render::MessageTarget{std::get<sim::MessageId>(deliver.message)};
+                          },
+                          [](const sim::Retry& retry) -> render::Target { return render::ClientTarget{retry.client}; },
+                          [](const auto& input) -> render::Target {
+                              if constexpr (requires { input.node; }) return render::NodeTarget{input.node};
+                              return render::TimeTarget{};
+                          },
+                      },
+                      choice.input);
 }
 
 namespace {

@@ -356,11 +356,8 @@ std::optional<FileProblem> Autosave::restore_if_overwritten(const Session& sessi
 
 std::optional<FileProblem> Autosave::close(const Session& session) {
     if (!records(session)) return std::nullopt;
-    file::Scenario scenario = session.scenario();
-    scenario.until = session.now();
-    scenario.now_actions = session.position().actions;
-    inputs_identity_ = {}; // the next save must not append, which would keep that count
-    return write(scenario);
+    inputs_identity_ = {}; // the next save must not append, which would keep this position
+    return write(session.recording_until(session.position()));
 }
 
 // The run in the autosave file becomes an earlier run, unless it is the default run or the same set-up as `next`. So

@@ -23,7 +23,7 @@ std::variant<LinkMoments::Moment, file::Problem> LinkMoments::moment_of(std::str
         const auto example = example_of_line(assets_, code_, {}, parameters.page.substr(kLinePrefix.size()));
         if (!example) return problem_with_link("the id of a line of the code");
         const file::Scenario& run = example->scenario;
-        return Moment{run.config, run.inputs, *run.now, *run.now};
+        return Moment{run.config, run.inputs, run.now->at, run.now->at};
     }
     if (const auto* lesson = std::get_if<lesson::CompiledLesson>(&opened); lesson != nullptr && step_index) {
         const lesson::CompiledStep& step = lesson->steps[*step_index];

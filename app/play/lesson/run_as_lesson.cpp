@@ -31,11 +31,11 @@ std::vector<std::vector<sim::TimedInput>> inputs_at_bookmarks(const file::Scenar
     std::vector<sim::TimedInput> effective;
     sim::Cursor cursor(scenario.config);
     for (const sim::Bookmark& bookmark : bookmarks) {
-        std::size_t end = inputs.count_until(bookmark.at);
+        std::size_t end = inputs.count_until(bookmark.at());
         // The step after such a bookmark needs a world of its own, which cannot begin later than this.
-        if (bookmark.actions != sim::kAllActions && bookmark.at <= lesson::kMaxStepDuration) {
-            run.at(bookmark.at);
-            end = run.inputs_applied_at(0, bookmark.position());
+        if (bookmark.position.actions != sim::kAllActions && bookmark.at() <= lesson::kMaxStepDuration) {
+            run.at(bookmark.at());
+            end = run.inputs_applied_at(0, bookmark.position);
         }
         for (std::size_t next = cursor.inputs_applied(); next < end; ++next) {
             cursor.play(inputs.first(next), inputs[next].at);
@@ -77,14 +77,14 @@ std::string write_step_of_run(const sim::Bookmark& bookmark, sim::Range part, co
     members.push_back("\"until\": " + file::write_milliseconds(duration));
     const std::int64_t speed = duration / sim::kMillisecond / kMaxSecondsOnScreen;
     if (speed > lesson::Step().speed) members.push_back("\"speed\": " + std::to_string(speed));
-    if (part.max < bookmark.at) members.emplace_back("\"goes_on\": true");
+    if (part.max < bookmark.at()) members.emplace_back("\"goes_on\": true");
     return "        {\n          " + raft::join(members, ",\n          ") + "\n        }";
 }
 
 } // namespace
 
 std::string step_text_of(const sim::Bookmark& bookmark) {
-    const bool is_named = !file::normalize_text(bookmark.name).empty() && bookmark.name != seconds_text(bookmark.at);
+    const bool is_named = !file::normalize_text(bookmark.name).empty() && bookmark.name != seconds_text(bookmark.at());
     return is_named ? bookmark.name : "";
 }
 
@@ -97,7 +97,7 @@ std::string write_run_as_lesson(const file::Scenario& run, const std::string& ti
     std::vector<sim::Bookmark> bookmarks = run.bookmarks;
     std::erase_if(bookmarks, [](const sim::Bookmark& bookmark) { return step_text_of(bookmark).empty(); });
     const std::vector<std::vector<sim::TimedInput>> inputs = inputs_at_bookmarks(run, bookmarks);
-    sim::Time now = lesson_start(bookmarks.front().at, inputs.front());
+    sim::Time now = lesson_start(bookmarks.front().at(), inputs.front());
     const Json world = world_at(run.config, inputs.front(), now);
 
     std::vector<std::string> steps;
@@ -108,11 +108,11 @@ std::string write_run_as_lesson(const file::Scenario& run, const std::string& ti
         Json own_world = starts_with_action ? world_at(run.config, inputs[i], now) : Json();
         // A part that is too long for one step takes several with the same text.
         do {
-            const sim::Time end = std::min(bookmarks[i].at, now + lesson::kMaxStepDuration);
+            const sim::Time end = std::min(bookmarks[i].at(), now + lesson::kMaxStepDuration);
             steps.push_back(write_step_of_run(bookmarks[i], {now, end}, std::exchange(own_world, Json()), inputs[i],
                                               run.config.options.nodes));
             now = end;
-        } while (now < bookmarks[i].at);
+        } while (now < bookmarks[i].at());
     }
     // The layout is that of a hand-written lesson, with one input on each line.
     constexpr std::string_view kLayout = R"({{

@@ -332,7 +332,7 @@ void Session::add_undo_step(UndoHistory::Edit edit) {
 Session::Result Session::handle(const SetBookmark& set) {
     const sim::Time at = set.position.at;
     std::optional<sim::Bookmark> bookmark;
-    if (set.name) bookmark = sim::Bookmark{at, *set.name, set.position.actions};
+    if (set.name) bookmark = sim::Bookmark{set.position, *set.name};
     std::optional<sim::Bookmark> old = exchange_bookmark(bookmarks_, at, bookmark);
     if (old == bookmark) return {};
     if (set.continues_typing && undo_.changed_bookmark() == at && !undo_.can_redo()) {
@@ -538,9 +538,15 @@ file::Scenario Session::scenario() const {
 
 file::Scenario Session::scenario_with_position() const {
     file::Scenario saved = scenario();
-    saved.now = now_;
-    saved.now_actions = position().actions;
+    saved.now = position();
     return saved;
+}
+
+file::Scenario Session::recording_until(sim::Position left_at) const {
+    file::Scenario recording = scenario();
+    recording.until = left_at.at;
+    if (left_at.actions != sim::kAllActions) recording.now = left_at;
+    return recording;
 }
 
 } // namespace app

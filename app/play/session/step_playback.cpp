@@ -140,8 +140,7 @@ std::vector<render::Approach> approaches_of(const sim::InputSequence& inputs, co
             approaches.push_back({target, {std::max(waits_since, at - render::kApproachTime), at}});
         };
         if (const auto* deliver = std::get_if<sim::Deliver>(&inputs[i].input)) {
-            const sim::InFlight* message =
-                world.network.find(sim::message_meant(world, deliver->message, deliver->oldest_on));
+            const sim::InFlight* message = sim::find_message(world, deliver->message);
             if (message != nullptr) add(sim::MessageTarget{message->id}, message->sent);
         } else if (const auto* fire = std::get_if<sim::FireTimer>(&inputs[i].input)) {
             const bool has_frozen_ring =

@@ -38,7 +38,7 @@ std::optional<sim::Bookmark> exchange_bookmark(Bookmarks& bookmarks, sim::Time a
                                                std::optional<sim::Bookmark> bookmark) {
     auto position = std::ranges::lower_bound(bookmarks, at, {}, &sim::Bookmark::at);
     std::optional<sim::Bookmark> old;
-    if (position != bookmarks.end() && position->at == at) {
+    if (position != bookmarks.end() && position->at() == at) {
         old = std::move(*position);
         position = bookmarks.erase(position);
     }

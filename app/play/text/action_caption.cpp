@@ -20,11 +20,12 @@ using render::Catalog;
 std::vector<AppliedInput> inputs_of_action(const history::History& history, std::uint64_t first_input,
                                            const sim::World& world, const Catalog& catalog) {
     // `first_input` is the first input that is a stop. Timeouts and latencies are not, so a set-up may begin earlier.
-    const auto sets_timing = [](const history::Record& record) {
-        return record.is_input<sim::SetTiming>() || record.is_input<sim::Latency>();
+    const auto sets_timing = [](const history::RecordedEvent& event) {
+        return event.record.kind == history::Record::Kind::Input &&
+               sim::traits_of(event.page.input_of(event.record)).acts_on == sim::ActsOn::Timing;
     };
     while (history.event(first_input).record.is(history::Record::kSameAction) &&
-           sets_timing(history.event(first_input - 1).record))
+           sets_timing(history.event(first_input - 1)))
         --first_input;
     std::vector<AppliedInput> inputs;
     for (const auto& [page, record] : history::EventRange(history, first_input, world.events + 1)) {

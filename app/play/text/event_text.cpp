@@ -277,7 +277,7 @@ void describe_input(Sentence& sentence, const history::Page& page, const history
     const sim::Input& input = page.input_of(record);
     sentence.tone = tone_of(input);
     sentence.title = message_input_text(page, record, catalog);
-    if (const auto* set = std::get_if<sim::SetTiming>(&input); set != nullptr && !set->only_for) {
+    if (const auto* set = std::get_if<sim::SetTiming>(&input)) {
         sentence.title = timing_text(&page.timing_before(record), set->timing, catalog);
     }
     if (record.is_input<sim::Kill>() && record.is(history::Record::kReported))
@@ -390,7 +390,7 @@ std::string arrival_text(const sim::InFlight& in_flight, const sim::World& world
 
 std::string next_event_text(const sim::Choice& choice, const sim::World& world, const Catalog& catalog) {
     if (const auto* deliver = std::get_if<sim::Deliver>(&choice.input)) {
-        const sim::InFlight* in_flight = world.network.find(deliver->message);
+        const sim::InFlight* in_flight = sim::find_message(world, deliver->message);
         return in_flight == nullptr ? std::string() : arrival_text(*in_flight, world, catalog);
     }
     if (const auto* write = std::get_if<sim::EndWrite>(&choice.input)) {

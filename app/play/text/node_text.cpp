@@ -99,7 +99,7 @@ std::vector<FactLine> memory_lines(const sim::World& world, raft::NodeId id, con
     if (server.clock_percent != 100) {
         lines.push_back({std::string(catalog.get("node.clock")), std::to_string(server.clock_percent) + " %"});
     }
-    if (const auto time = sim::own_disk_time(world, id))
+    if (const auto time = world.servers[id].own_disk_time)
         lines.push_back({std::string(catalog.get("node.disk_time")), render::milliseconds(*time)});
     if (node.role == raft::Role::Leader && sim::has_lease(world, node.id) && raft::trusts_lease(node)) {
         lines.push_back({std::string(catalog.get("node.lease")),
@@ -114,8 +114,8 @@ std::vector<FactLine> memory_lines(const sim::World& world, raft::NodeId id, con
     if (!node.reads.waiting.empty()) {
         lines.push_back({std::string(catalog.get("node.reads")), std::to_string(node.reads.waiting.size())});
     }
-    if (server.unread_count() > 0) {
-        lines.push_back({std::string(catalog.get("node.backlog")), std::to_string(server.unread_count())});
+    if (server.backlog.size() > 0) {
+        lines.push_back({std::string(catalog.get("node.backlog")), std::to_string(server.backlog.size())});
     }
     if (const std::size_t held = sim::count_held_messages(world, node.id); held > 0) {
         lines.push_back({std::string(catalog.get("node.held")), std::to_string(held)});

@@ -180,7 +180,7 @@ Lines node_lines(raft::NodeId id, const sim::World& world, const Catalog& catalo
     if (server.paused) add_fact(lines, catalog.get("facts.state"), std::string(catalog.get("facts.paused")));
     if (server.clock_percent != 100)
         add_fact(lines, catalog.get("node.clock"), std::to_string(server.clock_percent) + " %");
-    if (const auto time = sim::own_disk_time(world, id))
+    if (const auto time = world.servers[id].own_disk_time)
         add_fact(lines, catalog.get("node.disk_time"), render::milliseconds(*time));
     if (has_term) add_fact(lines, catalog.get("facts.term"), std::to_string(server.node.current_term));
     if (sim::Capabilities(world).knows(sim::Detail::Value, id)) {

@@ -211,10 +211,11 @@ bool has_link_latencies(const sim::World& world) {
 }
 
 std::vector<sim::TimingWarning> timing_warnings(const sim::World& world, const sim::Timing& timing) {
-    const bool has_default_clocks =
-        std::ranges::all_of(world.servers, [](const sim::Server& server) { return server.clock_percent == 100; });
-    const bool timing_decides = has_default_clocks && !has_link_latencies(world) && world.own_timeouts.empty() &&
-                                world.own_disk_times.empty() && world.config.time_mode == sim::TimeMode::Timed &&
+    const bool nodes_are_alike = std::ranges::all_of(world.servers, [](const sim::Server& server) {
+        return server.clock_percent == 100 && !server.own_timeout && !server.own_disk_time;
+    });
+    const bool timing_decides = nodes_are_alike && !has_link_latencies(world) &&
+                                world.config.time_mode == sim::TimeMode::Timed &&
                                 world.config.options.is_correct_raft();
     // Use the smallest configuration in any log, because a cluster with a single member waits for no other node.
     int members = world.node_count();

@@ -21,10 +21,8 @@ std::shared_ptr<RunScreen> run_of_place(const Workspace& workspace) {
 
 std::string run_for_reload(const Workspace& workspace) {
     const Session& session = last_session(workspace);
-    file::Scenario scenario = session.scenario();
-    scenario.until = session.seek_target().value_or(session.now());
-    scenario.now_actions = session.position().actions;
-    return file::write_compactly(scenario);
+    const sim::Time at = session.seek_target().value_or(session.now());
+    return file::write_compactly(session.recording_until({at, session.position().actions}));
 }
 
 } // namespace app

@@ -81,7 +81,7 @@ void add_volatile_state(Json& object, const sim::Server& server) {
     }
     if (!server.paused) return;
     Json backlog_list = Json::array();
-    server.for_each_unread([&](const sim::Server::BacklogEntry& entry) {
+    server.backlog.for_each([&](const sim::Backlog::Entry& entry) {
         backlog_list.push_back(in_flight_json(entry.in_flight));
         backlog_list.back().emplace("arrived", time_json(entry.arrived));
     });

@@ -40,7 +40,7 @@ TimingChange read_timing(const Fields& fields) {
     const Field latency = fields["latency_ms"];
     if (election.present()) change.election = election.range(sim::kMillisecond, sim::kMaxTiming);
     if (heartbeat.present()) change.heartbeat = heartbeat.time(sim::kMillisecond, sim::kMaxTiming);
-    if (latency.present()) change.latency = read_latency(latency);
+    if (latency.present()) change.latency = latency.range(0, sim::kMaxTiming);
     const Field disk = fields["disk_ms"];
     if (disk.present()) change.disk = disk.time(0, sim::kMaxTiming);
     const Field max_entries = fields["max_entries"];
@@ -68,10 +68,6 @@ void add_complete_timing(Json& object, const sim::Timing& timing) {
 
 Json range_json(const sim::Range& range) {
     return Json::array({time_json(range.min), time_json(range.max)});
-}
-
-sim::Range read_latency(const Field& field) {
-    return field.range(0, sim::kMaxTiming);
 }
 
 // --- The whole configuration ---

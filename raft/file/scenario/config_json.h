@@ -51,7 +51,6 @@ void add_complete_timing(Json& object, const sim::Timing& timing);
 Json range_json(const sim::Range& range);
 
 // Reads a range of link latencies. Unlike timers, which need at least a millisecond, a latency may be 0.
-sim::Range read_latency(const Field& field);
 
 // --- Initial disks ---
 

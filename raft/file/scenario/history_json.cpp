@@ -11,6 +11,7 @@
 #include "raft/file/scenario/input_json.h"
 #include "raft/file/text/json_writer.h"
 #include "raft/file/text/numbers.h"
+#include "raft/sim/input_group.h"
 
 namespace file::inline abi {
 
@@ -26,7 +27,7 @@ class BranchTimings {
                   const std::vector<sim::TimedInput>& inputs)
         : parent_(parent_index), fork_time_(fork_at), changes_{{fork_at, current_timing}} {
         for (const sim::TimedInput& input : inputs) {
-            if (update_timing(input.input, current_timing)) changes_.emplace_back(input.at, current_timing);
+            if (sim::update_timing(input.input, current_timing)) changes_.emplace_back(input.at, current_timing);
         }
     }
 
@@ -192,19 +193,21 @@ std::vector<sim::Bookmark> read_bookmarks(const Field& list) {
     for (std::size_t i = 0; i < count && !list.problem().found(); ++i) {
         const Fields fields(list.element(i));
         fields.allow_only({"at", "actions", "name"});
-        const sim::Time earliest = bookmarks.empty() ? 0 : bookmarks.back().at + 1; // at most one bookmark at each time
+        const sim::Time earliest =
+            bookmarks.empty() ? 0 : bookmarks.back().at() + 1; // at most one bookmark at each time
         const sim::Time at = fields["at"].time(earliest, sim::kLatest);
-        bookmarks.push_back({at, fields["name"].present() ? fields["name"].text("a text") : std::string(),
-                             read_action_count(fields["actions"])});
+        const std::string name = fields["name"].present() ? fields["name"].text("a text") : std::string();
+        bookmarks.push_back({{at, read_action_count(fields["actions"])}, name});
     }
     return bookmarks;
 }
 
 std::string write_bookmark(const sim::Bookmark& bookmark) {
     const std::string name = bookmark.name.empty() ? "" : ", \"name\": " + in_quotes(bookmark.name);
-    const std::string actions =
-        bookmark.actions == sim::kAllActions ? "" : ", \"actions\": " + std::to_string(bookmark.actions);
-    return "{ \"at\": " + write_milliseconds(bookmark.at) + actions + name + " }";
+    const std::string actions = bookmark.position.actions == sim::kAllActions
+                                    ? ""
+                                    : ", \"actions\": " + std::to_string(bookmark.position.actions);
+    return "{ \"at\": " + write_milliseconds(bookmark.at()) + actions + name + " }";
 }
 
 } // namespace file::inline abi

@@ -35,11 +35,6 @@ struct ParsedInput {
     TimingChange timing; // for a "timing" input, whose full timing is only known once the inputs are sorted
 };
 
-bool is_same_as_cluster(const Field& range) {
-    const auto* word = range.present() ? std::get_if<std::string>(&range.value()->value) : nullptr;
-    return word != nullptr && is_same_name(*word, kSameAsClusterName);
-}
-
 // Assigns the nodes named by one element of "groups" to group `number`. A node that is already in a group is a problem.
 void read_group(const Field& field, int nodes, std::uint8_t number, sim::Partition& partition,
                 raft::NodeSet& assigned) {
@@ -91,6 +86,13 @@ struct ReadField {
     const Fields& fields;
     int nodes;
 
+    // Only an input for single links or for one node may give a duration as "cluster".
+    bool follows_cluster(std::string_view name) const {
+        const bool is_for_part = fields["from"].present() || fields["to"].present() || fields["node"].present();
+        const auto* word = fields[name].present() ? std::get_if<std::string>(&fields[name].value()->value) : nullptr;
+        return is_for_part && word != nullptr && is_same_name(*word, kSameAsClusterName);
+    }
+
     void operator()(std::string_view name, NodeId& node) const {
         const Field field = fields[name];
         const std::string expected = "\"leader\" or a node, " + expected_nodes(nodes, field.names());
@@ -121,15 +123,14 @@ struct ReadField {
     void operator()(std::string_view name, std::uint16_t& per_second) const {
         per_second = static_cast<std::uint16_t>(fields[name].integer(0, sim::kMaxLoadRate));
     }
-    void operator()(std::string_view name, sim::MessageId& message) const {
+    void operator()(std::string_view name, sim::MessageSelector& message) const {
         if (!fields["from"].present() && !fields["to"].present()) {
             message = fields[name].unsigned_integer(1, sim::kMaxMessageId);
             return;
         }
         if (fields[name].present())
             fields[name].reject(R"(either a message's number or "from" and "to", but not both)");
-        NodeId from = 0;
-        NodeId to = 0;
+        auto& [from, to] = message.emplace<sim::OldestOnLink>();
         (*this)("from", from);
         (*this)("to", to);
         if (from == to) fields["to"].reject(kOtherNode);
@@ -154,9 +155,11 @@ struct ReadField {
         if (!named) return fields[name].reject(kExpected);
         fault = *named;
     }
-    void operator()(std::string_view name, sim::Range& range) const {
-        const bool names_links = fields["from"].present() || fields["to"].present();
-        range = names_links && is_same_as_cluster(fields[name]) ? sim::kSameAsCluster : read_latency(fields[name]);
+    void operator()(std::string_view name, sim::DurationOrCluster<std::optional<sim::Range>> range) const {
+        if (!follows_cluster(name)) range.duration = fields[name].range(range.min, sim::kMaxTiming);
+    }
+    void operator()(std::string_view name, sim::DurationOrCluster<std::optional<sim::Time>> time) const {
+        if (!follows_cluster(name)) time.duration = fields[name].time(time.min, sim::kMaxTiming);
     }
     void operator()(std::string_view name, std::array<std::uint8_t, raft::kMaxNodes>& group) const {
         sim::Partition partition;
@@ -185,6 +188,7 @@ std::vector<std::string_view> keys_of() {
     std::vector<std::string_view> keys;
     InputType input{};
     sim::each_field(input, [&](std::string_view name, const auto&) { keys.push_back(name); });
+    if constexpr (requires { input.message; }) keys.insert(keys.begin() + 1, {"from", "to"}); // in place of the number
     return keys;
 }
 
@@ -223,22 +227,18 @@ TimingChange read_timing_input(const Fields& fields, InputSyntax syntax) {
 // Reads a "timing" input that has a "node".
 sim::Input read_own_timing(const Fields& fields, int nodes, InputSyntax syntax) {
     allow_input_keys(fields, std::array<std::string_view, 3>{"node", "election_ms", "disk_ms"}, syntax);
-    NodeId node = 0;
-    ReadField{fields, nodes}("node", node);
-    const Field election = fields["election_ms"];
-    if (const Field disk = fields["disk_ms"]; disk.present()) {
-        if (election.present()) disk.reject(R"(a separate input, because this one sets the node's "election_ms")");
-        if (is_same_as_cluster(disk)) return sim::set_own_disk_time(node, std::nullopt);
-        return sim::set_own_disk_time(node, disk.time(0, sim::kMaxTiming));
-    }
-    if (is_same_as_cluster(election)) return sim::set_own_timeout(node, sim::kSameAsCluster);
-    return sim::set_own_timeout(node, election.range(sim::kMillisecond, sim::kMaxTiming));
+    const Field disk = fields["disk_ms"];
+    if (!disk.present()) return read_input_of_kind<sim::SetOwnTimeout>(fields, nodes, syntax);
+    if (fields["election_ms"].present())
+        disk.reject(R"(a separate input, because this one sets the node's "election_ms")");
+    return read_input_of_kind<sim::SetOwnDiskTime>(fields, nodes, syntax);
 }
 
 std::string expected_input_names() {
     std::vector<std::string_view> names;
     sim::any_input_kind([&]<class InputType>(const InputType*) {
-        names.push_back(sim::InputSchema<InputType>::kName);
+        constexpr std::string_view kName = sim::InputSchema<InputType>::kName;
+        if (std::ranges::count(names, kName) == 0) names.push_back(kName);
         return false; // go on to the next kind
     });
     return "one of " + raft::join(names, ", ");
@@ -252,19 +252,21 @@ ParsedInput read_input(const Field& field, int nodes, InputSyntax syntax) {
     // The list of expected names is built only for an error, because that takes longer than reading the input.
     const bool is_text = kind.present() && std::holds_alternative<std::string>(kind.value()->value);
     const std::string name = is_text ? kind.name({}) : std::string();
-    const bool known = sim::any_input_kind([&]<class InputType>(const InputType*) {
+    const auto read_if_named = [&]<class InputType>(const InputType*) {
         if (name != sim::InputSchema<InputType>::kName) return false;
-        if constexpr (!std::is_same_v<InputType, sim::SetTiming>) {
-            parsed.input.input = read_input_of_kind<InputType>(fields, nodes, syntax);
-        } else if (fields["node"].present()) {
-            parsed.input.input = read_own_timing(fields, nodes, syntax);
-        } else {
+        if constexpr (std::is_same_v<InputType, sim::SetTiming>) {
             parsed.timing = read_timing_input(fields, syntax);
             parsed.input.input = sim::SetTiming{};
+        } else {
+            parsed.input.input = read_input_of_kind<InputType>(fields, nodes, syntax);
         }
         return true;
-    });
-    if (!known) kind.reject(expected_input_names());
+    };
+    if (name == sim::InputSchema<sim::SetTiming>::kName && fields["node"].present()) {
+        parsed.input.input = read_own_timing(fields, nodes, syntax);
+    } else if (!sim::any_input_kind(read_if_named)) {
+        kind.reject(expected_input_names());
+    }
     parsed.input.at = fields[syntax.time_key].time(0, sim::kLatest);
     if (fields[kSameAction].present()) parsed.input.same_action = fields[kSameAction].boolean();
     return parsed;
@@ -315,8 +317,13 @@ struct AddInputField {
             object.emplace(name, bounded.number);
     }
     void operator()(std::string_view name, raft::NodeSet set) const { object.emplace(name, names_of(set)); }
-    void operator()(std::string_view name, const sim::MessageId& message) const {
-        if (message != 0) object.emplace(name, message);
+    void operator()(std::string_view name, const sim::MessageSelector& message) const {
+        if (const auto* link = std::get_if<sim::OldestOnLink>(&message)) {
+            (*this)("from", link->from);
+            (*this)("to", link->to);
+        } else {
+            object.emplace(name, std::get<sim::MessageId>(message));
+        }
     }
     void operator()(std::string_view name, bool value) const {
         if (value != default_flag) object.emplace(name, value);
@@ -327,8 +334,14 @@ struct AddInputField {
     void operator()(std::string_view name, const raft::Command& command) const {
         object.emplace(name, write_command(command));
     }
-    void operator()(std::string_view name, const sim::Range& range) const {
-        object.emplace(name, range == sim::kSameAsCluster ? Json(kSameAsClusterName) : range_json(range));
+    void operator()(std::string_view name, const sim::Range& range) const { object.emplace(name, range_json(range)); }
+    template <class MaybeDuration>
+    void operator()(std::string_view name, sim::DurationOrCluster<MaybeDuration> field) const {
+        if (field.duration) {
+            (*this)(name, *field.duration);
+        } else {
+            object.emplace(name, kSameAsClusterName);
+        }
     }
     void operator()(std::string_view, const sim::Timing& timing) const { add_complete_timing(object, timing); }
     void operator()(std::string_view name, const sim::Time& time) const { object.emplace(name, time_json(time)); }
@@ -345,17 +358,6 @@ void add_input_fields(Json& object, const sim::Input& input, int nodes) {
     const bool is_one_way_by_default =
         std::holds_alternative<sim::Loss>(input) || std::holds_alternative<sim::Latency>(input);
     const AddInputField add{object, nodes, !is_one_way_by_default};
-    if (const auto* set = std::get_if<sim::SetTiming>(&input); set != nullptr && set->only_for) {
-        add("node", set->only_for);
-        if (!set->is_disk_time) {
-            add("election_ms", set->timing.election);
-        } else if (const std::optional<sim::Time> time = sim::own_disk_time(*set)) {
-            add("disk_ms", *time);
-        } else {
-            add("disk_ms", sim::kSameAsCluster);
-        }
-        return;
-    }
     std::visit([&](const auto& kind) { sim::each_field(kind, add); }, input);
 }
 
@@ -370,24 +372,12 @@ std::string write_input(const sim::TimedInput& input, int nodes) {
 
 namespace {
 
-// Each overload applies the input to `current_timing`, or returns false if it affects only single links or nodes.
-bool set_timing(const sim::SetTiming& input, sim::Timing& current_timing) {
-    if (input.only_for) return false;
-    current_timing = input.timing;
-    return true;
-}
-bool set_timing(const sim::Latency& input, sim::Timing& current_timing) {
-    if (input.from || input.to) return false;
-    current_timing.latency = input.range;
-    return true;
-}
-
 // Fills in the settings that each "timing" input omits, from the timing in effect before it.
 void complete_timings(std::vector<ParsedInput>& inputs, sim::Timing& timing) {
     for (ParsedInput& parsed : inputs) {
-        if (auto* input = std::get_if<sim::SetTiming>(&parsed.input.input); input != nullptr && !input->only_for)
+        if (auto* input = std::get_if<sim::SetTiming>(&parsed.input.input))
             input->timing = parsed.timing.applied_to(timing);
-        update_timing(parsed.input.input, timing);
+        sim::update_timing(parsed.input.input, timing);
     }
 }
 
@@ -434,16 +424,6 @@ std::vector<sim::TimedInput> read_input_list(const Field& list, sim::Timing& cur
 }
 
 } // namespace
-
-bool update_timing(const sim::Input& input, sim::Timing& current_timing) {
-    return std::visit(
-        [&]<class InputType>(const InputType& alternative) {
-            if constexpr (sim::kActsOn<InputType> == sim::ActsOn::Timing)
-                return set_timing(alternative, current_timing);
-            return false;
-        },
-        input);
-}
 
 std::vector<sim::TimedInput> read_inputs(const Field& list, int nodes, sim::Timing& current_timing, int format) {
     return read_input_list(list, current_timing, format,

@@ -30,7 +30,4 @@ std::vector<sim::TimedInput> read_inputs(const Field& list, int nodes, sim::Timi
 // times relative to the start of the step.
 std::vector<sim::TimedInput> read_relative_inputs(const Field& list, int nodes, sim::Timing& current_timing);
 
-// Applies the input to `current_timing`. Returns false if the input does not set the timing.
-bool update_timing(const sim::Input& input, sim::Timing& current_timing);
-
 } // namespace file::inline abi

@@ -41,12 +41,11 @@ struct Scenario {
     sim::Config config;
     std::vector<sim::TimedInput> inputs; // sorted by time; ties are in file order
     std::optional<sim::Time> until;
-    std::optional<sim::Time> now;                 // the playback position when the run was saved
-    std::vector<ScenarioBranch> branches;         // each comes after its parent
-    std::size_t current_branch = 0;               // 0: the scenario's own inputs, 1: the first branch …
-    std::vector<Checkpoint> checkpoints;          // only in a recording; sorted by time
-    std::vector<sim::Bookmark> bookmarks;         // sorted by time, with distinct times
-    std::uint32_t now_actions = sim::kAllActions; // it forms a sim::Position with `now`, or in a recording with `until`
+    std::optional<sim::Position> now;     // the playback position when the run was saved
+    std::vector<ScenarioBranch> branches; // each comes after its parent
+    std::size_t current_branch = 0;       // 0: the scenario's own inputs, 1: the first branch …
+    std::vector<Checkpoint> checkpoints;  // only in a recording; sorted by time
+    std::vector<sim::Bookmark> bookmarks; // sorted by time, with distinct times
 
     friend bool operator==(const Scenario&, const Scenario&) = default;
 };

@@ -42,8 +42,8 @@ std::vector<sim::Input> undisturbed_election(sim::World world, NodeId candidate)
     const sim::MessageId first_message = world.network.next_id();
     const auto advances_election = [&](const sim::Choice& choice) {
         if (const auto* deliver = std::get_if<sim::Deliver>(&choice.input)) {
-            return deliver->message >= first_message &&
-                   belongs_to_election_of(candidate, world.network.find(deliver->message)->message);
+            const sim::InFlight& in_flight = *sim::find_message(world, deliver->message);
+            return in_flight.id >= first_message && belongs_to_election_of(candidate, in_flight.message);
         }
         return std::holds_alternative<sim::EndWrite>(choice.input);
     };

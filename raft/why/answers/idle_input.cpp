@@ -29,7 +29,7 @@ IdleInput explain(const sim::World& world, const sim::TimedInput& timed) {
     const sim::ActsOn target = sim::traits_of(input).acts_on;
     const auto names_missing_message = [&](const auto& alternative) {
         if constexpr (requires { alternative.message; })
-            return world.network.find(sim::message_meant(world, alternative.message, alternative.oldest_on)) == nullptr;
+            return sim::find_message(world, alternative.message) == nullptr;
         return false;
     };
     if (std::visit(names_missing_message, input)) return {timed, IdleReason::NoMessage};

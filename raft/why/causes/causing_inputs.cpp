@@ -128,10 +128,10 @@ std::optional<sim::Input> undoing_input(const Past& past, const sim::TimedInput&
     if (const auto* latency = std::get_if<sim::Latency>(&input))
         return sim::Latency{initial_timing.latency, latency->from, latency->to, latency->both};
     if (const auto* clock = std::get_if<sim::SetClock>(&input)) return sim::SetClock{clock->node, 100};
+    if (const auto* own = std::get_if<sim::SetOwnTimeout>(&input)) return sim::SetOwnTimeout{own->node, std::nullopt};
+    if (const auto* own = std::get_if<sim::SetOwnDiskTime>(&input)) return sim::SetOwnDiskTime{own->node, std::nullopt};
     const auto* set = std::get_if<sim::SetTiming>(&input);
     if (set == nullptr) return std::nullopt;
-    if (set->is_disk_time) return sim::set_own_disk_time(*set->only_for, std::nullopt);
-    if (set->only_for) return sim::set_own_timeout(*set->only_for, sim::kSameAsCluster);
     // Only the fields that the input changed return to their initial values.
     const sim::Timing& before = timed_input.at == 0 ? initial_timing : past.timing_at(timed_input.at - 1);
     const sim::Timing changed_timing = with_change(initial_timing, before, set->timing);

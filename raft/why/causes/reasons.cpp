@@ -106,7 +106,7 @@ void add_message_delays(Collector& c) {
     const std::uint64_t sending_number = c.event.cause;
     const auto delays_message = [&](const history::Mark& mark) {
         const auto* delay = std::get_if<sim::Delay>(&mark.input);
-        return delay != nullptr && delay->message == c.event.message();
+        return delay != nullptr && std::get<sim::MessageId>(delay->message) == c.event.message();
     };
     const auto newest_delay_before = [&](std::uint64_t before) {
         // The search gives up at the first input that is older than the sending.

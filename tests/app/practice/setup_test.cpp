@@ -289,7 +289,7 @@ TEST(OwnDurations, are_set_in_the_menus_of_a_running_cluster) {
     ui.click("own_timeout");
     fill_field(ui, "duration", "170");
     ui.key(ImGuiKey_Enter);
-    EXPECT_EQ(sim::own_timeout(ui.world(), 1), (sim::Range{170 * sim::kMillisecond, 170 * sim::kMillisecond}));
+    EXPECT_EQ(ui.world().servers[1].own_timeout, (sim::Range{170 * sim::kMillisecond, 170 * sim::kMillisecond}));
     ui.apply(app::OpenMenu{render::LinkTarget{0, 2}});
     ui.choose({"own_delay", "ms_40"});
     const render::View view{.theme = &render::light_theme(), .catalog = &languages().get("en").catalog};

@@ -308,7 +308,8 @@ void add_idle_inputs(Registry& registry) {
     idle("idle.nothing_to_change", [](World, Server) { return true; });
     registry.statement("idle.no_message", [](const Phrase&, const Context& context) {
         const auto is_gone = [&](const auto& input) {
-            if constexpr (requires { input.message; }) return context.world.network.find(input.message) == nullptr;
+            if constexpr (requires { input.message; })
+                return sim::find_message(context.world, input.message) == nullptr;
             return false;
         };
         return std::visit(is_gone, context.detail<sim::Input>());
@@ -419,7 +420,7 @@ bool elects_after_failures(const sim::World& world, int failures) {
         return std::pair(server.node.log.last_term(), server.node.log.last_index());
     };
     const auto writes_outlast_timeout = [&](const sim::Server& candidate, NodeId voter) {
-        if (world.own_disk_times.empty() || world.config.time_mode == sim::TimeMode::Manual) return false;
+        if (!sim::has_own_disk_times(world) || world.config.time_mode == sim::TimeMode::Manual) return false;
         const NodeId node = candidate.node.id;
         const auto write_and_send = [&](NodeId from, NodeId to) {
             const sim::Range* own = world.network.latency(from, to);
@@ -459,9 +460,10 @@ std::vector<sim::Input> inputs_of_election(sim::World world, NodeId node) {
     const auto is_part_of_election = [&](const sim::Choice& choice) {
         const auto* deliver = std::get_if<sim::Deliver>(&choice.input);
         if (deliver == nullptr) return sim::is_in_progress(choice);
-        const raft::Message& message = world.network.find(deliver->message)->message;
-        return deliver->message >= first && ((message.from == node && name_of(message.body).ends_with("Vote")) ||
-                                             (message.to == node && name_of(message.body).ends_with("VoteReply")));
+        const raft::Message& message = sim::find_message(world, deliver->message)->message;
+        return std::get<sim::MessageId>(deliver->message) >= first &&
+               ((message.from == node && name_of(message.body).ends_with("Vote")) ||
+                (message.to == node && name_of(message.body).ends_with("VoteReply")));
     };
     while (true) {
         sim::apply(world, inputs.back());

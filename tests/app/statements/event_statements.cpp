@@ -47,11 +47,12 @@ void add_message_statements(Registry& registry) {
                            const sim::InFlight& lost = std::get<Transmitted>(event.payload).in_flight;
                            return lost.lost && !lost.cut;
                        }));
-    registry.statement(
-        "lost.hand", about_event([](const Phrase&, const Event& event, const Context& context) {
-            const sim::Input& cause = std::get<Applied>(context.moment.past().event(event.cause).payload).input;
-            return std::get<sim::Drop>(cause).message == std::get<Transmitted>(event.payload).in_flight.id;
-        }));
+    registry.statement("lost.hand", about_event([](const Phrase&, const Event& event, const Context& context) {
+                           const sim::Input& cause =
+                               std::get<Applied>(context.moment.past().event(event.cause).payload).input;
+                           return std::get<sim::MessageId>(std::get<sim::Drop>(cause).message) ==
+                                  std::get<Transmitted>(event.payload).in_flight.id;
+                       }));
     registry.statement("lost.stopped", about_event([](const Phrase& said, const Event& event, const Context& context) {
                            const raft::NodeId to = std::get<Transmitted>(event.payload).in_flight.message.to;
                            return said.node("to") == to && !context.world.servers.at(to).up;

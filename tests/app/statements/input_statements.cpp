@@ -89,7 +89,8 @@ void add_input(Registry& registry, Keys keys, Check is_true) {
                                 if (said.node("node") != input.node) return false;
                             }
                             if constexpr (requires { input.message; }) {
-                                if (said.has("id") && said.number("id") != input.message) return false;
+                                if (said.has("id") && said.number("id") != std::get<sim::MessageId>(input.message))
+                                    return false;
                             }
                             return is_true(said, input, *event.world);
                         }));
@@ -182,7 +183,7 @@ void add_network_inputs(Registry& registry) {
                              return is_percent(said, input.percent, 0) && names_affected_links(said, input);
                          });
     add_input<sim::Latency>(registry, {"input.latency"}, [](const Phrase& said, const auto& input, const sim::World&) {
-        return said.text("range") == render::milliseconds(input.range) && names_affected_links(said, input);
+        return said.text("range") == render::milliseconds(input.range.value()) && names_affected_links(said, input);
     });
     add_input<sim::Latency>(
         registry, {"input.cluster_latency"}, [](const Phrase& said, const auto& input, const sim::World& world) {
@@ -223,31 +224,32 @@ void add_client_and_time_inputs(Registry& registry) {
     add_input<sim::SetTiming>(registry, {"input.timing"}, [](const Phrase& said, const auto&, const sim::World&) {
         return !said.fact("changes").phrases.empty();
     });
-    add_input<sim::SetTiming>(registry, {"input.own_timeout", "input.cluster_timeout"},
-                              [](const Phrase& said, const auto& input, const sim::World& world) {
-                                  const auto own = sim::own_timeout(world, said.node("node"));
-                                  return input.only_for == said.node("node") &&
-                                         (own ? said.text("time") == render::milliseconds(*own) : !said.has("time"));
-                              });
+    add_input<sim::SetOwnTimeout>(
+        registry, {"input.own_timeout", "input.cluster_timeout"},
+        [](const Phrase& said, const auto& input, const sim::World& world) {
+            const auto own = world.servers[said.node("node")].own_timeout;
+            return input.node == said.node("node") &&
+                   (own ? said.text("time") == render::milliseconds(*own) : !said.has("time"));
+        });
     registry.source("own timeouts, and latencies that are reset, which random runs do not have", [](Moment& moment) {
         if (moment.world().node_count() < 2) return;
         const sim::Range second{sim::kSecond, sim::kSecond};
-        const std::array<sim::Input, 4> inputs{sim::set_own_timeout(0, second),
-                                               sim::set_own_timeout(0, sim::kSameAsCluster), sim::Latency{second, 0, 1},
-                                               sim::Latency{sim::kSameAsCluster, 0, 1}};
+        const std::array<sim::Input, 4> inputs{sim::SetOwnTimeout{0, second}, sim::SetOwnTimeout{0, std::nullopt},
+                                               sim::Latency{second, 0, 1}, sim::Latency{std::nullopt, 0, 1}};
         const Recording changed = record_future(moment.world(), 0, inputs);
         for (std::size_t i = 0; i < inputs.size(); ++i)
             moment.check(app::input_text(inputs[i], 2, Moment::catalog()), {.event = &changed.events.at(i)});
     });
-    add_input<sim::SetTiming>(registry, {"input.own_disk_time", "input.cluster_disk_time"},
-                              [](const Phrase& said, const auto& input, const sim::World& world) {
-                                  const auto own = sim::own_disk_time(world, said.node("node"));
-                                  return input.only_for == said.node("node") &&
-                                         (own ? said.text("time") == render::milliseconds(*own) : !said.has("time"));
-                              });
+    add_input<sim::SetOwnDiskTime>(
+        registry, {"input.own_disk_time", "input.cluster_disk_time"},
+        [](const Phrase& said, const auto& input, const sim::World& world) {
+            const auto own = world.servers[said.node("node")].own_disk_time;
+            return input.node == said.node("node") &&
+                   (own ? said.text("time") == render::milliseconds(*own) : !said.has("time"));
+        });
     registry.source("own disk times, which random runs do not have", [](Moment& moment) {
-        const std::array<sim::Input, 2> inputs{sim::set_own_disk_time(0, sim::kMaxTiming),
-                                               sim::set_own_disk_time(0, std::nullopt)};
+        const std::array<sim::Input, 2> inputs{sim::SetOwnDiskTime{0, sim::kMaxTiming},
+                                               sim::SetOwnDiskTime{0, std::nullopt}};
         const Recording changed = record_future(moment.world(), 0, inputs);
         for (std::size_t i = 0; i < inputs.size(); ++i)
             moment.check(app::input_text(inputs[i], 1, Moment::catalog()), {.event = &changed.events.at(i)});
@@ -368,7 +370,7 @@ void check_actions(Moment& moment) {
         const auto actions = actions_on(selected, world);
         if (!actions.empty()) world = check_action(moment, world, actions[random.next() % actions.size()]);
     }
-    const std::array<sim::Input, 2> set_up{sim::set_own_timeout(0, {sim::kSecond, sim::kSecond}), sim::Kill{0}};
+    const std::array<sim::Input, 2> set_up{sim::SetOwnTimeout{0, sim::Range{sim::kSecond, sim::kSecond}}, sim::Kill{0}};
     check_action(moment, world, set_up);
     for (const sim::Situation situation :
          {sim::Situation::SplitVote, sim::Situation::KillAfterFirstCopy, sim::Situation::TwoChanges}) {
@@ -423,7 +425,7 @@ void add_action_statements(Registry& registry) {
     add({"act.delay"}, counts_its_inputs<sim::Delay>);
     add({"act.copy"}, counts_its_inputs<sim::Copy>);
     add({"act.set_up"}, [](const Phrase& said, const Action& action) {
-        return said.number("count") == action.inputs<sim::SetTiming>().size() + action.inputs<sim::Kill>().size();
+        return said.number("count") == action.inputs<sim::SetOwnTimeout>().size() + action.inputs<sim::Kill>().size();
     });
     add({"act.rejoin"}, have_rejoined);
     add({"act.begin_loads"},

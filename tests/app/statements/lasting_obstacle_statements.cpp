@@ -117,7 +117,7 @@ bool states_timing_of(const Reason& r, NodeId node, NodeSet voters) {
         writes = {std::min(writes.min, both), std::max(writes.max, both)};
         slowest_vote = std::max(slowest_vote, latency(node, voter).max + latency(voter, node).max + both);
     }
-    const sim::Range timeout = sim::own_timeout(r.world(), node).value_or(timing.election);
+    const sim::Range timeout = r.world().servers[node].own_timeout.value_or(timing.election);
     const int percent = r.server(node).clock_percent;
     const sim::Range waits{timeout.min * 100 / percent, timeout.max * 100 / percent};
     const auto& parts = r.said.fact("round_trip").phrases;
@@ -176,7 +176,7 @@ void add_logs_and_timing(Registry& registry) {
     });
     // states_timing_of() checks the time.
     registry.statement("answer.with_unequal_writes",
-                       [](const Phrase&, const Context& context) { return !context.world.own_disk_times.empty(); });
+                       [](const Phrase&, const Context& context) { return sim::has_own_disk_times(context.world); });
     registry.rare({"answer.with_unequal_writes"}); // random runs have no own disk times; another test has
 }
 

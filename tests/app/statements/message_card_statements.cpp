@@ -97,8 +97,9 @@ struct CardClaim {
     raft::Index first() const { return std::stoull(said.text("range")); }
     raft::Index last() const { return first() + said.number("count") - 1; }
     bool is_in_backlog() const {
-        return std::ranges::any_of(server().backlog,
-                                   [&](const auto& entry) { return entry.in_flight.id == observed.sent.id; });
+        bool found = false;
+        server().backlog.for_each([&](const auto& entry) { found = found || entry.in_flight.id == observed.sent.id; });
+        return found;
     }
     template <class Input>
     bool is_lost_by() const {

@@ -44,14 +44,14 @@ sim::testing::VariedRun prepared_election(std::uint64_t seed) {
     for (raft::NodeId node = 0; has_own_timeouts && node < config.options.nodes; ++node) {
         // The nodes that are still in term 1 tend to time out first.
         const sim::Time timeout = config.disks[node].current_term == 1 ? milliseconds(90, 130) : milliseconds(100, 700);
-        if (random.chance(75)) run.inputs.push_back({0, sim::set_own_timeout(node, {timeout, timeout})});
+        if (random.chance(75)) run.inputs.push_back({0, sim::SetOwnTimeout{node, sim::Range{timeout, timeout}}});
     }
     if (random.chance(50)) run.inputs.push_back({0, sim::Kill{0}});
     for (std::int64_t faults = random.between(0, 3); faults > 0; --faults) {
         const raft::NodeId from = any_node();
         const raft::NodeId to = any_node();
         if (from == to) continue;
-        const sim::Latency slow{{milliseconds(80, 150), milliseconds(150, 250)}, from, to};
+        const sim::Latency slow{sim::Range{milliseconds(80, 150), milliseconds(150, 250)}, from, to};
         run.inputs.push_back({0, random.chance(70) ? sim::Input(sim::Cut{from, to, random.chance(50)}) : slow});
     }
     run.moment = random.chance(60) ? milliseconds(100, 220) : milliseconds(0, 900);

@@ -58,7 +58,7 @@ void add_facts(Registry& registry) {
             const sim::Range* own = r.world().network.latency(from, to);
             return (own != nullptr ? *own : timing.latency).min + sim::disk_time(r.world(), from);
         };
-        const sim::Range timeout = sim::own_timeout(r.world(), r.node()).value_or(timing.election);
+        const sim::Range timeout = r.world().servers[r.node()].own_timeout.value_or(timing.election);
         const sim::Time fastest_round_trip =
             r.one == r.node() ? sim::disk_time(r.world(), r.one) : latency(r.node(), r.one) + latency(r.one, r.node());
         return sim::to_node_time(r.server(r.node()), fastest_round_trip) >= timeout.max;

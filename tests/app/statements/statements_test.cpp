@@ -146,7 +146,7 @@ TEST(Statements, are_true_if_nodes_have_their_own_timeouts) {
         for (raft::NodeId node = 0; node < run.config.options.nodes; ++node) {
             const sim::Time timeout = random.between(4, 40) * 20 * sim::kMillisecond;
             if (random.chance(70))
-                run.inputs.insert(run.inputs.begin(), {0, sim::set_own_timeout(node, {timeout, timeout})});
+                run.inputs.insert(run.inputs.begin(), {0, sim::SetOwnTimeout{node, sim::Range{timeout, timeout}}});
         }
         Moment(seed, std::move(run), findings).check_all();
     }
@@ -160,7 +160,7 @@ TEST(Statements, are_true_if_nodes_have_their_own_disk_times) {
         sim::Random random(seed);
         for (raft::NodeId node = 0; node < run.config.options.nodes; ++node) {
             const sim::Time time = random.between(0, 8) * 50 * sim::kMillisecond;
-            if (random.chance(50)) run.inputs.insert(run.inputs.begin(), {0, sim::set_own_disk_time(node, time)});
+            if (random.chance(50)) run.inputs.insert(run.inputs.begin(), {0, sim::SetOwnDiskTime{node, time}});
         }
         Moment(seed, std::move(run), findings).check_all();
     }

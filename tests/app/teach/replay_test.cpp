@@ -139,7 +139,7 @@ TEST_P(LectureReplay, shows_the_stops_and_captions_that_were_seen_live) {
         EXPECT_EQ(step_back_to_start(session), replayed) << "in reverse";
 
         app::Session opened(saved);
-        opened.show_as_saved({*saved.now, saved.now_actions});
+        opened.show_as_saved(*saved.now);
         settle(opened);
         EXPECT_EQ(opened.position(), left_at);
         EXPECT_EQ(step_from_start(opened, last), replayed) << "after saving and opening";

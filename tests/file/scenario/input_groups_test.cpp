@@ -31,7 +31,7 @@ TEST(InputGroups, format_1_groups_adjacent_inputs_of_the_same_kind_and_time) {
     EXPECT_EQ(guessed_flags({{5, sim::Heal{}}, {5, sim::Heal{}}}), (std::vector{false, false}));
     EXPECT_EQ(guessed_flags({{5, sim::FireTimer{0}}, {5, sim::FireTimer{1}}, {5, sim::FireTimer{0}}}),
               (std::vector{false, true, false}));
-    EXPECT_EQ(guessed_flags({{5, sim::Kill{0}}, {5, sim::FireTimer{1}}, {5, sim::FireTimer{2}}, {5, sim::Deliver{7}}}),
+    EXPECT_EQ(guessed_flags({{5, sim::Kill{0}}, {5, sim::FireTimer{1}}, {5, sim::FireTimer{2}}, {5, sim::Deliver{7U}}}),
               (std::vector{false, true, true, true}))
         << "a split vote";
 }

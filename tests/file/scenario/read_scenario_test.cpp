@@ -90,12 +90,13 @@ TEST(ReadScenario, gives_equal_partitions_equal_values) {
 TEST(ReadScenario, reads_message_inputs) {
     EXPECT_EQ(input_of(R"("do": "loss", "percent": 100)"), Input(Loss{100, {}, {}}));
     EXPECT_EQ(input_of(R"("do": "loss", "percent": 0, "from": "A")"), Input(Loss{0, NodeId{0}, {}}));
-    EXPECT_EQ(input_of(R"("do": "latency", "ms": [0, 20.25], "to": "B")"), Input(Latency{{0, 20'250}, {}, NodeId{1}}));
+    EXPECT_EQ(input_of(R"("do": "latency", "ms": [0, 20.25], "to": "B")"),
+              Input(Latency{Range{0, 20'250}, {}, NodeId{1}}));
     EXPECT_EQ(input_of(R"("do": "duplicate", "percent": 7)"), Input(Duplicate{7}));
-    EXPECT_EQ(input_of(R"("do": "deliver", "message": 17)"), Input(Deliver{17}));
+    EXPECT_EQ(input_of(R"("do": "deliver", "message": 17)"), Input(Deliver{17U}));
     EXPECT_EQ(input_of(R"("do": "drop", "message": 1000000000000)"), Input(Drop{sim::kMaxMessageId}));
-    EXPECT_EQ(input_of(R"("do": "delay", "message": 17, "ms": 2.5)"), Input(Delay{17, 2'500}));
-    EXPECT_EQ(input_of(R"("do": "copy", "message": 17)"), Input(Copy{17}));
+    EXPECT_EQ(input_of(R"("do": "delay", "message": 17, "ms": 2.5)"), Input(Delay{17U, 2'500}));
+    EXPECT_EQ(input_of(R"("do": "copy", "message": 17)"), Input(Copy{17U}));
 }
 
 TEST(ReadScenario, reads_requests) {

@@ -135,7 +135,7 @@ TEST(OwnTimeout, is_how_long_a_leader_waits_to_hear_from_a_majority) {
     config.timing.latency = {200 * sim::kMillisecond, 200 * sim::kMillisecond};
     sim::World world = sim::make_world(config);
     for (raft::NodeId node = 0; node < world.node_count(); ++node)
-        sim::apply(world, sim::set_own_timeout(node, {(node + 1) * sim::kSecond, (node + 1) * sim::kSecond}));
+        sim::apply(world, sim::SetOwnTimeout{node, sim::Range{(node + 1) * sim::kSecond, (node + 1) * sim::kSecond}});
     sim::advance(world, 5 * sim::kSecond);
     EXPECT_EQ(sim::current_leader(world), 0);
     EXPECT_EQ(world.servers[0].node.current_term, 1U);

@@ -59,7 +59,7 @@ TEST(Message, lost_in_flight_leaves_a_cross_until_it_would_have_arrived) {
         world.now = ms(5);
         const Point before = position_at(world, ms(5)).at;
         sim::apply(world,
-                   is_dropped ? sim::Input(sim::Drop{1}) : sim::Input(sim::Cut{.from = 0, .to = 1, .both = true}));
+                   is_dropped ? sim::Input(sim::Drop{1U}) : sim::Input(sim::Cut{.from = 0, .to = 1, .both = true}));
         EXPECT_EQ(world.network.in_flight_count(), 0U);
         const MessagePosition position = position_at(world, ms(19));
         EXPECT_TRUE(position.just_lost);
@@ -198,7 +198,7 @@ TEST(Message, sent_into_a_cut_looks_lost_at_once_when_the_link_is_restored) {
 TEST(Message, passes_the_label_of_its_links_delay_without_covering_it) {
     sim::World world = sim::make_world(render_tests::config(5));
     for (const raft::NodeId to : {1, 3})
-        sim::apply(world, sim::Latency{{ms(60), ms(60)}, 0, to, /*both=*/true});
+        sim::apply(world, sim::Latency{sim::Range{ms(60), ms(60)}, 0, to, /*both=*/true});
     sim::apply(world, sim::FireTimer{0});
     for (; world.now < ms(120); sim::advance(world, world.now + ms(2))) {
         const Scene scene = stage_scene(world, render_tests::view(), kArea);

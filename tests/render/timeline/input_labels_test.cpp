@@ -26,14 +26,14 @@ TEST(InputLabel, every_kind_has_a_label_in_both_languages) {
                               sim::Isolate{0},
                               sim::Heal{},
                               sim::Loss{10, {}, {}},
-                              sim::Latency{{ms(1), ms(2)}, {}, {}},
+                              sim::Latency{sim::Range{ms(1), ms(2)}, {}, {}},
                               sim::Duplicate{5},
-                              sim::Deliver{1},
-                              sim::Drop{1},
+                              sim::Deliver{1U},
+                              sim::Drop{1U},
                               sim::Request{1, {}, {raft::Op::Get, 0}},
                               sim::SetTiming{{}},
-                              sim::Delay{1, ms(10)},
-                              sim::Copy{1}};
+                              sim::Delay{1U, ms(10)},
+                              sim::Copy{1U}};
     for (const char* language : {"en", "zh"}) {
         for (const sim::Input& input : inputs) {
             const std::string text = input_label(input, 5, render_tests::catalog_for(language));

@@ -84,9 +84,9 @@ TEST(Answers, an_entry_of_an_earlier_term_needs_one_of_the_leaders_term) {
 TEST(Answers, a_split_vote_names_the_other_candidate) {
     sim::Config config;
     config.options.nodes = 4;
-    const Inputs inputs{{0, sim::Latency{{10 * kMs, 10 * kMs}}},
-                        {0, sim::Latency{{kMs, kMs}, kA, kB}},
-                        {0, sim::Latency{{kMs, kMs}, kC, kD}},
+    const Inputs inputs{{0, sim::Latency{sim::Range{10 * kMs, 10 * kMs}}},
+                        {0, sim::Latency{sim::Range{kMs, kMs}, kA, kB}},
+                        {0, sim::Latency{sim::Range{kMs, kMs}, kC, kD}},
                         {0, sim::FireTimer{kA}},
                         {0, sim::FireTimer{kC}}};
     const why::Answer answer = ask(history::Run(config, inputs), 30 * kMs, why::Leads{kA});
@@ -262,7 +262,7 @@ TEST(IdleInputs, have_a_reason) {
     EXPECT_EQ(reason_for(sim::Kill{sim::kTheLeader}, kMs), Reason::NoLeader);
     EXPECT_EQ(reason_for(sim::FireTimer{kC}), Reason::NotMember);
     EXPECT_EQ(reason_for(sim::TakeSnapshot{kA}), Reason::NothingApplied);
-    EXPECT_EQ(reason_for(sim::Drop{1}), Reason::NoMessage);
+    EXPECT_EQ(reason_for(sim::Drop{1U}), Reason::NoMessage);
     EXPECT_EQ(reason_for(sim::Heal{}), Reason::NothingToChange);
 }
 

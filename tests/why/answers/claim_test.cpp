@@ -17,7 +17,7 @@ sim::Config at_once(int nodes = 5) {
 
 // Node 0 leads from 110 ms on, every message takes 5 ms, and a client asks at 200 ms.
 std::vector<sim::TimedInput> leader_with_request() {
-    return {{0, sim::Latency{{5 * kMs, 5 * kMs}}},
+    return {{0, sim::Latency{sim::Range{5 * kMs, 5 * kMs}}},
             {100 * kMs, sim::FireTimer{0}},
             {200 * kMs, sim::Request{1, 0, {raft::Op::Set, 5}}}};
 }
@@ -41,9 +41,9 @@ TEST(Claims, a_node_does_not_lead_where_a_majority_is_in_a_later_term) {
 }
 
 TEST(Claims, a_vote_remains_given_when_the_voter_moves_on_to_a_later_term) {
-    history::Run run({}, {{0, sim::Latency{{5 * kMs, 5 * kMs}}},
-                          {0, sim::Latency{{60 * kMs, 60 * kMs}, 2, 1}},
-                          {0, sim::Latency{{100 * kMs, 100 * kMs}, 0, 1}},
+    history::Run run({}, {{0, sim::Latency{sim::Range{5 * kMs, 5 * kMs}}},
+                          {0, sim::Latency{sim::Range{60 * kMs, 60 * kMs}, 2, 1}},
+                          {0, sim::Latency{sim::Range{100 * kMs, 100 * kMs}, 0, 1}},
                           {100 * kMs, sim::FireTimer{1}},
                           {110 * kMs, sim::FireTimer{0}}});
     const sim::World& world = run.at(118 * kMs);

@@ -49,7 +49,7 @@ TEST(TransferCauses, of_an_aborted_transfer_include_the_fault_of_the_transferee)
 
 // The transferee starts an election, but its RequestVote arrives too late.
 TEST(TransferCauses, of_an_aborted_transfer_include_slow_messages) {
-    const sim::Latency slow{{150 * kMs, 150 * kMs}};
+    const sim::Latency slow{sim::Range{150 * kMs, 150 * kMs}};
     history::Run run({}, with_leader_a({{399 * kMs, slow}, {400 * kMs, sim::TransferLeadership{kB}}}));
     EXPECT_TRUE(has<sim::Latency>(causing_inputs(run, NodeEventKind::AbortsTransfer, 900 * kMs)));
 }

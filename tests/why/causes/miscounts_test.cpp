@@ -21,7 +21,7 @@ history::Run late_vote(raft::RuleSet disabled) {
     config.timing.election = {900 * kMs, 950 * kMs};
     config.timing.latency = {10 * kMs, 10 * kMs};
     return history::Run(config, {{10 * kMs, sim::Cut{kA, kC}},
-                                 {12 * kMs, sim::Latency{{150 * kMs, 150 * kMs}, kB, kA}},
+                                 {12 * kMs, sim::Latency{sim::Range{150 * kMs, 150 * kMs}, kB, kA}},
                                  {20 * kMs, sim::FireTimer{kA}},
                                  {40 * kMs, sim::Cut{kA, kB, false}},
                                  {100 * kMs, sim::FireTimer{kB}},

@@ -21,15 +21,15 @@ void bookmark_name_row(const Style& style, const sim::Bookmark& bookmark, const 
                        Actions& actions) {
     const float field_x = ImGui::GetCursorPosX() + text_width(seconds_text(100 * sim::kSecond)) + style.em / 2;
     ImGui::AlignTextToFramePadding();
-    text_colored(seconds_text(bookmark.at), is_now ? style.theme.text : style.theme.muted_text);
+    text_colored(seconds_text(bookmark.at()), is_now ? style.theme.text : style.theme.muted_text);
     ImGui::SameLine();
     ImGui::SetCursorPosX(std::max(field_x, ImGui::GetCursorPosX()));
     if (is_now && ImGui::IsWindowAppearing() && style.touch_size == 0) ImGui::SetKeyboardFocusHere();
     const std::string_view hint = style.text(is_now ? "save_lesson.now" : "save_lesson.unnamed");
     const bool continues_typing = ImGui::GetCurrentContext()->ActiveIdHasBeenEditedBefore;
     if (const auto typed = text_field(id.c_str(), hint, step_text_of(bookmark))) {
-        const std::string name = typed->empty() ? seconds_text(bookmark.at) : *typed;
-        actions.emplace_back(SetBookmark{bookmark.position(), name, continues_typing});
+        const std::string name = typed->empty() ? seconds_text(bookmark.at()) : *typed;
+        actions.emplace_back(SetBookmark{bookmark.position, name, continues_typing});
     }
     if (lesson::count_characters(bookmark.name) > lesson::kMaxTextLength)
         prose(style, style.text("save_lesson.too_long"), style.theme.trouble_text, kSmall);
@@ -38,10 +38,9 @@ void bookmark_name_row(const Style& style, const sim::Bookmark& bookmark, const 
 void bookmark_name_rows(const Style& style, const Session& session, Actions& actions) {
     std::vector<sim::Bookmark> rows = session.bookmarks();
     const auto current = std::ranges::lower_bound(rows, session.now(), {}, &sim::Bookmark::at);
-    if (current == rows.end() || current->at != session.now())
-        rows.insert(current, {session.now(), "", session.position().actions});
+    if (current == rows.end() || current->at() != session.now()) rows.insert(current, {session.position(), ""});
     for (std::size_t row = 0; row < rows.size(); ++row) {
-        bookmark_name_row(style, rows[row], "###step_text" + std::to_string(row), rows[row].at == session.now(),
+        bookmark_name_row(style, rows[row], "###step_text" + std::to_string(row), rows[row].at() == session.now(),
                           actions);
     }
 }

@@ -68,14 +68,14 @@ NewRun new_run(const Workspace& workspace, const file::Scenario& scenario, const
     const PlayState& play = play_state(workspace);
     const std::string id = play.scenarios.id_of(file);
     Document document(scenario, {file, id}, play.run->document().speed_of_next_run());
-    if (scenario.now) document.session().show_as_saved({*scenario.now, scenario.now_actions});
+    if (scenario.now) document.session().show_as_saved(*scenario.now);
     const auto screen = std::make_shared<RunScreen>(
         workspace, std::move(document), item != nullptr ? item : workspace.course.find(item_key(kScenarioKind, id)));
     NewRun run{screen, {PushScreen{screen}}};
     // A sample of the course plays. Of their own log, users first want to know when something happened, and how it
     // ended.
     if (!sim::Capabilities(scenario.config).can_simulate() && item == nullptr)
-        show_whole_trace(run, scenario.now.value_or(run.session().end()));
+        show_whole_trace(run, scenario.now.value_or(run.session().end()).at);
     return run;
 }
 
@@ -92,7 +92,7 @@ NewRun continued_run(const Workspace& workspace, const file::Scenario& saved) {
     NewRun run = new_run(workspace, saved);
     run.session().make_undoable();
     run.session().set_playing(false);
-    run.actions.emplace_back(GoTo{{saved.until.value_or(0), saved.now_actions}});
+    run.actions.emplace_back(GoTo{saved.now.value_or(saved.until.value_or(0))});
     return run;
 }
 
@@ -197,8 +197,8 @@ std::optional<Actions> run_with_line(const Workspace& workspace, const sim::Conf
     if (!example) return std::nullopt;
     NewRun run = new_run(workspace, example->scenario, example->path);
     // The run may have later actions at the same time.
-    const std::vector<sim::Position> positions = positions_of_matches(LineExecuted{id, &library}, run.session().run(),
-                                                                      {run.session().branch(), *example->scenario.now});
+    const std::vector<sim::Position> positions = positions_of_matches(
+        LineExecuted{id, &library}, run.session().run(), {run.session().branch(), example->scenario.now->at});
     if (!positions.empty()) run.actions.emplace_back(GoTo{positions.front()});
     run.actions.emplace_back(SelectCodeLine{id});
     return run.actions;

@@ -35,7 +35,7 @@ void message_filter_items(const Style& style, const RunContext& context, std::op
 }
 
 std::string name_or_time(const sim::Bookmark& bookmark) {
-    return bookmark.name.empty() ? seconds_text(bookmark.at) : bookmark.name;
+    return bookmark.name.empty() ? seconds_text(bookmark.at()) : bookmark.name;
 }
 
 // Menu items that set or remove a bookmark at this time, and that go to the other bookmarks.
@@ -43,7 +43,7 @@ void bookmark_items(const Style& style, const RunContext& context, sim::Time at,
     const std::vector<sim::Bookmark>& bookmarks = context.session.bookmarks();
     const sim::Bookmark* existing = context.session.bookmark_at(at);
     sim::Position position = at == context.session.now() ? context.session.position() : at;
-    if (existing != nullptr) position = existing->position();
+    if (existing != nullptr) position = existing->position;
     if (const Submenu menu(style, style.imgui_label("menu.bookmark", "bookmark")); menu) {
         std::string name = existing == nullptr ? std::string() : existing->name;
         text_colored(style.text("menu.bookmark_name"), style.theme.muted_text);
@@ -64,8 +64,8 @@ void bookmark_items(const Style& style, const RunContext& context, sim::Time at,
     std::vector<MenuRow> rows;
     rows.reserve(bookmarks.size());
     for (const sim::Bookmark& mark : bookmarks) {
-        rows.push_back({name_or_time(mark) + "###bookmark_" + std::to_string(mark.at), GoTo{mark.position()}, false,
-                        seconds_text(mark.at)});
+        rows.push_back({name_or_time(mark) + "###bookmark_" + std::to_string(mark.at()), GoTo{mark.position}, false,
+                        seconds_text(mark.at())});
     }
     submenu_of_rows(style, style.imgui_label("menu.bookmarks", "bookmarks"), rows, actions);
 }

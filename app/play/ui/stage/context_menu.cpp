@@ -100,7 +100,8 @@ struct OwnDuration {
     bool may_be_range = true;
 };
 
-// Offers a field for any duration, and a few usual ones. `input_for` turns a sim::Range into the input.
+// Offers a field for any duration, and a few usual ones. `input_for` turns a sim::Range into the input, and nullopt
+// into the input that follows the cluster again.
 void duration_menu(const Style& style, const sim::World& world, const OwnDuration& duration, const auto& input_for,
                    Actions& actions) {
     const Submenu menu(style, duration.label, sim::Capabilities(world).accepts_inputs());
@@ -121,11 +122,10 @@ void duration_menu(const Style& style, const sim::World& world, const OwnDuratio
     }
     for (const int ms : duration.offered_ms) {
         const sim::Time time = ms * sim::kMillisecond;
-        input_item(style, render::milliseconds(time) + "###ms_" + std::to_string(ms), world, input_for({time, time}),
-                   actions);
+        input_item(style, render::milliseconds(time) + "###ms_" + std::to_string(ms), world,
+                   input_for(sim::Range{time, time}), actions);
     }
-    input_item(style, style.imgui_label("menu.like_others", "like_others"), world, input_for(sim::kSameAsCluster),
-               actions);
+    input_item(style, style.imgui_label("menu.like_others", "like_others"), world, input_for(std::nullopt), actions);
 }
 
 void own_timeout_menu(const Style& style, const sim::World& world, raft::NodeId node, Actions& actions) {
@@ -133,7 +133,7 @@ void own_timeout_menu(const Style& style, const sim::World& world, raft::NodeId 
                               .current = sim::election_timeout(world, node),
                               .min = sim::kMillisecond,
                               .offered_ms = {100, 150, 300, 600}};
-    const auto input_for = [&](sim::Range range) { return sim::set_own_timeout(node, range); };
+    const auto input_for = [&](std::optional<sim::Range> range) { return sim::SetOwnTimeout{node, range}; };
     duration_menu(style, world, timeout, input_for, actions);
 }
 
@@ -143,8 +143,8 @@ void own_disk_menu(const Style& style, const sim::World& world, raft::NodeId nod
                             .current = {current, current},
                             .offered_ms = {20, 100, 500, 2500},
                             .may_be_range = false};
-    const auto input_for = [&](sim::Range range) {
-        return sim::set_own_disk_time(node, range == sim::kSameAsCluster ? std::nullopt : std::optional(range.min));
+    const auto input_for = [&](std::optional<sim::Range> range) {
+        return sim::SetOwnDiskTime{node, range ? std::optional(range->min) : std::nullopt};
     };
     duration_menu(style, world, write, input_for, actions);
 }
@@ -154,7 +154,9 @@ void own_delay_menu(const Style& style, const sim::World& world, const render::L
     const OwnDuration delay{.label = style.imgui_label("situation.delay", "own_delay"),
                             .current = own != nullptr ? *own : world.config.timing.latency,
                             .offered_ms = {5, 20, 40, 100}};
-    const auto input_for = [&](sim::Range range) { return sim::Latency{range, link.from, link.to, /*both=*/true}; };
+    const auto input_for = [&](std::optional<sim::Range> range) {
+        return sim::Latency{range, link.from, link.to, /*both=*/true};
+    };
     duration_menu(style, world, delay, input_for, actions);
 }
 

@@ -19,9 +19,9 @@ sim::Position position_under_mouse(const Style& style, const Session& session, c
     sim::Position position = at;
     sim::Time max_distance = std::llround(0.5 * static_cast<double>(style.em) * time_per_pixel);
     for (const sim::Bookmark& bookmark : session.bookmarks()) {
-        if (std::abs(bookmark.at - at) > max_distance) continue;
-        max_distance = std::abs(bookmark.at - at);
-        position = bookmark.position();
+        if (std::abs(bookmark.at() - at) > max_distance) continue;
+        max_distance = std::abs(bookmark.at() - at);
+        position = bookmark.position;
     }
     return position;
 }

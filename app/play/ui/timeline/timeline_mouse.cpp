@@ -90,7 +90,7 @@ void press_item(const render::TimelineItem& item, history::BranchId branch, cons
     sim::Position position = is_own_mark ? session.history().position_of(item.number) : item.at;
     if (const auto* bookmark = session.bookmark_at(item.at);
         bookmark != nullptr && item.kind == render::TimelineItem::Kind::Bookmark)
-        position = bookmark->position();
+        position = bookmark->position;
     actions.emplace_back(GoTo{position});
     if (!std::holds_alternative<render::TimeTarget>(item.target)) actions.emplace_back(Select{item.target});
 }

@@ -262,8 +262,9 @@ TestRun within_listing(std::uint64_t seed, const explore::Flaws& flaws) {
     std::erase_if(schedule.inputs, [](const sim::TimedInput& timed) {
         return std::visit(
             []<class Input>(const Input&) {
-                return app::kIsAlternative<Input, std::variant<sim::SetTiming, sim::TakeSnapshot, sim::SetSnapshotEvery,
-                                                               sim::ChangeMembers, sim::TransferLeadership>>;
+                return app::kIsAlternative<
+                    Input, std::variant<sim::SetTiming, sim::SetOwnTimeout, sim::SetOwnDiskTime, sim::TakeSnapshot,
+                                        sim::SetSnapshotEvery, sim::ChangeMembers, sim::TransferLeadership>>;
             },
             timed.input);
     });
@@ -293,7 +294,7 @@ TEST(ListingInPython, does_what_the_engine_does_and_runs_the_lines_that_the_tab_
             if (line.is_removed() || python.executed_ids.contains(line.id)) continue;
             const auto example = app::example_of_line(assets(), python.library, config, line.id);
             ASSERT_TRUE(example) << line.id;
-            python.play({line.id, example->scenario.config, example->scenario.inputs, *example->scenario.now});
+            python.play({line.id, example->scenario.config, example->scenario.inputs, example->scenario.now->at});
             EXPECT_TRUE(python.executed_ids.contains(line.id)) << line.id;
         }
     }

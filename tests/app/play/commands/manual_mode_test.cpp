@@ -155,7 +155,7 @@ TEST(ManualMode, click_in_the_list_or_on_the_stage_triggers_the_event) {
     const auto* message = std::get_if<sim::Deliver>(&manual.choices[0].input);
     ASSERT_NE(message, nullptr);
     const sim::Input delivery = *message;
-    ui.click_at(ui.on_stage(render::MessageTarget{message->message}));
+    ui.click_at(ui.on_stage(render::MessageTarget{std::get<sim::MessageId>(message->message)}));
     EXPECT_EQ(last_input(ui), delivery);
 }
 

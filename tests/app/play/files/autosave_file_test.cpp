@@ -45,7 +45,7 @@ const std::vector<sim::Input>& verbose_inputs() {
         sim::Heal{},
         sim::Loss{50, {}, {}},
         sim::Loss{51, 0, 1},
-        sim::Latency{{12'000, 25'000}, 0, 1},
+        sim::Latency{sim::Range{12'000, 25'000}, 0, 1},
         sim::Duplicate{42},
         sim::Request{12, raft::NodeId{1}, {raft::Op::Set, 345}},
         sim::Retry{12},
@@ -56,12 +56,15 @@ const std::vector<sim::Input>& verbose_inputs() {
         sim::SetClock{1, 150},
         sim::SetSnapshotEvery{12},
         sim::SetTimeMode{sim::TimeMode::Manual},
-        sim::Deliver{1234},
-        sim::Drop{1234},
-        sim::Delay{1234, 20'000},
-        sim::Copy{1234},
+        sim::Deliver{1234U},
+        sim::Drop{1234U},
+        sim::Delay{1234U, 20'000},
+        sim::Copy{1234U},
         sim::Load{12, 50, raft::NodeId{1}, {raft::Op::Add, 345}},
         sim::SetTiming{{.heartbeat = 45 * kMs, .max_entries = 12}},
+        sim::SetOwnTimeout{1, sim::Range{120 * kMs, 250 * kMs}},
+        sim::SetOwnDiskTime{1, 125 * kMs},
+        sim::Drop{sim::OldestOnLink{0, 1}},
     };
     return kInputs;
 }

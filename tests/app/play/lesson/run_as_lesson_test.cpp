@@ -37,7 +37,7 @@ TEST(RunAsLesson, each_step_ends_in_the_state_of_its_bookmark_in_shipped_runs_an
             ASSERT_EQ(lesson.steps.size(), 3U);
             for (std::size_t step = 0; step < 3; ++step) {
                 EXPECT_EQ(state_of_run_at(lesson.episodes[0].config, lesson.episodes[0].inputs, lesson.steps[step].end),
-                          state_of_run_at(run.config, run.inputs, run.bookmarks[step].at));
+                          state_of_run_at(run.config, run.inputs, run.bookmarks[step].at()));
             }
         }
     }
@@ -49,7 +49,7 @@ TEST(RunAsLesson, is_valid_despite_a_long_wait_and_an_input_without_effect) {
     run.bookmarks = {{70 * sim::kSecond, "late"}};
     const lesson::CompiledLesson lesson = checked_lesson_of(run);
     EXPECT_THAT(lesson.defects, testing::IsEmpty());
-    EXPECT_EQ(lesson.steps.back().end, run.bookmarks[0].at);
+    EXPECT_EQ(lesson.steps.back().end, run.bookmarks[0].at());
 }
 
 TEST(RunAsLesson, what_the_teacher_does_after_a_bookmark_belongs_to_the_next_step) {

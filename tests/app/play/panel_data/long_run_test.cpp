@@ -64,13 +64,13 @@ TEST(LongRun, a_resumed_node_compares_only_the_end_of_each_missed_message) {
     ASSERT_GT(paused.backlog.size(), 2000U);
     raft::Node node = paused.node;
     raft::Effects effects;
-    for (const sim::Server::BacklogEntry& missed : paused.backlog) {
+    paused.backlog.for_each([&](const sim::Backlog::Entry& missed) {
         const auto& request = std::get<raft::AppendEntries>(missed.in_flight.message.body);
         ASSERT_LE(request.entries.size() - raft::count_shared_entries(node.log, request), raft::LogChunk::kEntries);
         raft::step(node, raft::Received{.message = missed.in_flight.message}, effects);
-    }
+    });
     // A conflicting entry is never skipped.
-    const auto& last = std::get<raft::AppendEntries>(paused.backlog.back().in_flight.message.body);
+    const auto& last = std::get<raft::AppendEntries>(paused.backlog[paused.backlog.size() - 1].in_flight.message.body);
     node.log.remove_from(500);
     node.log.append({.term = 2});
     EXPECT_THAT(last.prev_log_index + raft::count_shared_entries(node.log, last),

@@ -56,11 +56,11 @@ class LongResume : public testing::Test {
 };
 
 TEST_F(LongResume, a_copy_of_the_world_shares_most_unread_messages) {
-    EXPECT_GT(sleeper().unread_count(), 25'000U);
-    EXPECT_LT(sleeper().backlog.size(), 2'000U);
+    EXPECT_GT(sleeper().backlog.size(), 25'000U);
+    EXPECT_LT(sleeper().backlog.unshared_size(), 2'000U);
     expect_same_as_plain_replay();
     act(sim::Kill{kSleeper});
-    EXPECT_EQ(sleeper().unread_count(), 0U);
+    EXPECT_EQ(sleeper().backlog.size(), 0U);
 }
 
 TEST_F(LongResume, takes_several_frames_and_shows_no_partial_state) {
@@ -132,7 +132,8 @@ TEST(LongResumeInFile, does_not_pass_the_action_before_it_to_a_sibling_branch) {
 }
 
 TEST_F(LongResume, a_missed_message_and_its_reply_can_be_followed) {
-    const sim::MessageId missed = sleeper().older_backlog.back().entries->front().in_flight.id;
+    const sim::Backlog& backlog = sleeper().backlog;
+    const sim::MessageId missed = backlog[backlog.size() - backlog.unshared_size() - 1].in_flight.id;
     act(sim::Resume{kSleeper});
     settle();
     const history::MessageJourney request = history::journey_of(session.run(), 0, missed).value();

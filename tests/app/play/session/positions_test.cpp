@@ -112,7 +112,7 @@ TEST_F(AtFirstWin, a_bookmark_before_an_action_is_saved_and_ends_a_step_of_a_les
     ui.apply(app::SetBookmark{ui.session().position(), "C leads"});
     ui.apply(app::SetBookmark{win + sim::kMillisecond, "C is down"});
     const auto saved = std::get<file::Scenario>(file::read_scenario(file::write_scenario(ui.session().scenario())));
-    EXPECT_EQ(saved.bookmarks.at(0).position(), sim::Position(win, 0));
+    EXPECT_EQ(saved.bookmarks.at(0).position, sim::Position(win, 0));
 
     const auto lesson = std::get<lesson::CompiledLesson>(app::open_text(app::write_run_as_lesson(saved, "Mine", "en")));
     EXPECT_TRUE(lesson.defects.empty());
@@ -169,7 +169,8 @@ TEST(Positions, slowing_a_link_at_time_0_keeps_the_steps_before_it) {
     app::Session session({});
     session.set_playing(false);
     apply_and_settle(session, app::ApplyInputs{sim::Kill{0}});
-    apply_and_settle(session, app::ApplyInputs{sim::Latency{.range = {40, 40}, .from = 1, .to = 2, .both = true}});
+    apply_and_settle(session,
+                     app::ApplyInputs{sim::Latency{.range = sim::Range{40, 40}, .from = 1, .to = 2, .both = true}});
     apply_and_settle(session, app::GoToStart{});
     EXPECT_TRUE(session.world().servers[0].up);
 }

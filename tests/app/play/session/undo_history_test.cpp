@@ -229,9 +229,9 @@ TEST(Undo, and_redo_of_an_added_server_stay_before_the_actions_of_that_moment) {
 
 TEST(Undo, brings_back_a_bookmark_with_its_text) {
     const sim::Bookmark named{400 * kMs, "The leader is down: who notices first?"};
-    app_tests::Interface ui({.scenario = {.inputs = {{named.at, sim::Kill{2}}}, .bookmarks = {named}}});
-    ui.pause_at(named.at);
-    ui.apply(app::GoTo{{named.at, 0}});
+    app_tests::Interface ui({.scenario = {.inputs = {{named.at(), sim::Kill{2}}}, .bookmarks = {named}}});
+    ui.pause_at(named.at());
+    ui.apply(app::GoTo{{named.at(), 0}});
     ui.press("B");
     EXPECT_EQ(ui.session().bookmarks(), app::Bookmarks{named}) << "a bookmark after the crash does not move before it";
     EXPECT_EQ(app_tests::notice_of(ui), "keys.why_bookmark_taken");

@@ -10,7 +10,7 @@ namespace {
 // A leader accepts a request and commits it soon afterwards. Whether a node knows that is a different question from
 // whether it is true.
 TEST(WhyNotText, asks_what_a_node_knows_if_the_entry_is_not_committed_yet) {
-    history::Run run({}, {{0, sim::Latency{{5 * sim::kMillisecond, 5 * sim::kMillisecond}}},
+    history::Run run({}, {{0, sim::Latency{sim::Range{5 * sim::kMillisecond, 5 * sim::kMillisecond}}},
                           {100 * sim::kMillisecond, sim::FireTimer{0}},
                           {150 * sim::kMillisecond, sim::Request{1, 0, {raft::Op::Set, 5}}}});
     const sim::World& world = run.at(167 * sim::kMillisecond);

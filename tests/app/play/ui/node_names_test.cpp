@@ -119,14 +119,14 @@ TEST(NamedRuns, call_no_node_by_its_letter_in_either_language) {
 TEST(NamedRuns, keep_their_names_and_timeouts_in_a_link_and_as_a_lesson) {
     file::Scenario scenario = quiet_scenario();
     scenario.config.names = numbered_names();
-    scenario.inputs = {{0, sim::set_own_timeout(1, {sim::kSecond, sim::kSecond})}};
-    scenario.bookmarks = {{.at = sim::kSecond, .name = "Look"}};
+    scenario.inputs = {{0, sim::SetOwnTimeout{1, sim::Range{sim::kSecond, sim::kSecond}}}};
+    scenario.bookmarks = {{.position = sim::kSecond, .name = "Look"}};
     const std::string linked = Interface({.scenario = scenario}).program().screen().link().run;
     for (const std::string& text : {linked, app::write_run_as_lesson(scenario, "Mine", "en")}) {
         Interface ui;
         ui.apply(app::OpenPastedText{text});
         EXPECT_EQ(ui.world().config.names, numbered_names());
-        EXPECT_TRUE(sim::own_timeout(ui.world(), 1));
+        EXPECT_TRUE(ui.world().servers[1].own_timeout);
     }
 }
 

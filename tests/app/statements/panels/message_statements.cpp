@@ -409,7 +409,7 @@ void check_next_events(Moment& moment) {
     sim::apply(world, sim::SetTimeMode{sim::TimeMode::Manual});
     for (const sim::Choice& choice : sim::choices(world)) {
         const auto* deliver = std::get_if<sim::Deliver>(&choice.input);
-        const sim::InFlight* message = deliver == nullptr ? nullptr : world.network.find(deliver->message);
+        const sim::InFlight* message = deliver == nullptr ? nullptr : sim::find_message(world, deliver->message);
         check(moment, app::next_event_text(choice, world, Moment::catalog()),
               {.message = message, .world = &world, .inputs = {choice.input}});
     }

@@ -180,7 +180,7 @@ void add_timeline_predicates(Registry& registry) {
             {"timeline.delay_several", counts_inputs<sim::Delay>},
             {"timeline.delay",
              [](const Seen& seen) {
-                 const sim::MessageId id = only_input<sim::Delay>(seen).message;
+                 const auto id = std::get<sim::MessageId>(only_input<sim::Delay>(seen).message);
                  return seen.says_duration("time", required(seen.world.network.find(id)).due -
                                                        required(before_inputs(seen).network.find(id)).due);
              }},

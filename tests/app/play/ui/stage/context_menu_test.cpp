@@ -132,7 +132,7 @@ TEST(DeliverAll, skips_messages_to_a_stopped_node) {
     ASSERT_FALSE(app::deliver_all(ui.world(), ids).empty());
     ui.program().apply(app::ApplyInputs{sim::Kill{to}});
     for (const sim::Input& input : app::deliver_all(ui.world(), ids))
-        EXPECT_NE(ui.world().network.find(std::get<sim::Deliver>(input).message)->message.to, to);
+        EXPECT_NE(sim::find_message(ui.world(), std::get<sim::Deliver>(input).message)->message.to, to);
 }
 
 TEST(StageMenu, opens_on_empty_space_and_by_key) {

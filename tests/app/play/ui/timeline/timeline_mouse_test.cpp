@@ -286,7 +286,7 @@ TEST(Bookmarks, are_set_and_removed_by_key_and_kept_in_the_file) {
     ui.pause_at(600 * kMs);
     ui.key(ImGuiKey_B);
     ASSERT_EQ(ui.session().bookmarks().size(), 1U);
-    EXPECT_EQ(ui.session().bookmarks().front().at, 600 * kMs);
+    EXPECT_EQ(ui.session().bookmarks().front().at(), 600 * kMs);
     EXPECT_GT(Lanes(ui).count(ItemKind::Bookmark), 0U);
     const file::Scenario saved = ui.session().scenario();
     EXPECT_EQ(std::get<file::Scenario>(file::read_scenario(file::write_scenario(saved))), saved);
