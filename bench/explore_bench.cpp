@@ -53,7 +53,7 @@ void add_flaws_that_break(benchmark::internal::Benchmark* benchmark) {
     const explore::Flaws flaws = explore::all_flaws();
     for (std::size_t i = 0; i < flaws.size(); ++i) {
         const bool is_too_long = flaws[i] == explore::Flaw(raft::Rule::CountOnlyCurrentReplies);
-        if (explore::damage_of(flaws[i]) != explore::Damage::Cost && !is_too_long)
+        if (explore::damage_of(flaws[i]) != raft::Damage::Cost && !is_too_long)
             benchmark->Arg(static_cast<std::int64_t>(i));
     }
 }

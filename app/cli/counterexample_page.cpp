@@ -47,7 +47,7 @@ int print_counterexample_page(const render::Catalog& catalog) {
         section = flaw.index();
         const std::string_view id = explore::id_of(flaw);
         std::string run = fmt::format("No run is known in which `{}` breaks a property or stalls.", id);
-        const bool has_counterexample = explore::damage_of(flaw) != explore::Damage::Cost;
+        const bool has_counterexample = explore::damage_of(flaw) != raft::Damage::Cost;
         if (has_counterexample) {
             const std::string path = counterexample_path(assets.value_or(""), id).string();
             const auto stored = load_scenario(path);

@@ -26,7 +26,7 @@ std::string answer_ending(const practice::Quiz& quiz, const Catalog& catalog) {
         case Electable: return election_ending(quiz.logs, catalog);
         case Repair: return repair_ending(quiz.leader, quiz.follower, std::stoull(quiz.correct), catalog);
         case Safe: {
-            const practice::Terms safe = practice::safe_entries(quiz.logs);
+            const practice::Terms safe = practice::safe_entries({quiz.logs});
             const raft::NodeId holder = *practice::holder_of_next_entry(quiz.logs, safe);
             std::string text = loss_ending(safe.size() + 1, quiz.logs[holder].terms[safe.size()], catalog);
             append_sentence(text, catalog.fill("quiz.highest_safe", {{"answer", answer}}), catalog);

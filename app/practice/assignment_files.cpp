@@ -10,6 +10,7 @@
 #include "app/system/text_hash.h"
 #include "raft/file/scenario/config_json.h"
 #include "raft/file/scenario/format.h"
+#include "raft/file/scenario/initial_state_json.h"
 #include "raft/file/text/json_writer.h"
 #include "raft/file/text/typed_text.h"
 #include "raft/sim/logs.h"

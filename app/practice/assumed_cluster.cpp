@@ -53,7 +53,7 @@ practice::ClusterState state_of(const practice::TypedLogs& cluster) {
 practice::Possibility possibility_with_commands(const practice::TypedLogs& cluster, const practice::ClusterState& state,
                                                 std::size_t effort) {
     if (const auto obstacle = practice::obstacle_of_commands(cluster)) return {std::nullopt, obstacle};
-    return practice::possibility_of_state(state, effort);
+    return practice::possibility_of(state, effort);
 }
 
 practice::Caveats caveats_about(const practice::ClusterState& state, const practice::Possibility& possibility) {

@@ -32,7 +32,7 @@ bool can_start_with(const practice::TypedLogs& cluster, const practice::ClusterS
 // Returns the logs, leaders and commit indexes, with a term for each leader.
 practice::ClusterState state_of(const practice::TypedLogs& cluster);
 
-// Like practice::possibility_of_state(), but it also compares the commands. `state` has the logs of `cluster`.
+// Like practice::possibility_of(), but it also compares the commands. `state` has the logs of `cluster`.
 practice::Possibility possibility_with_commands(const practice::TypedLogs& cluster, const practice::ClusterState& state,
                                                 std::size_t effort = practice::kFullEffort);
 

@@ -322,12 +322,12 @@ std::string safe_entries_text(const practice::Logs& logs, const practice::Terms&
 
 std::string safe_text(const practice::ClusterState& state, const practice::Caveats& caveats, const Catalog& catalog) {
     const practice::Logs& logs = state.logs;
-    const practice::Terms safe = practice::safe_entries_in(state);
+    const practice::Terms safe = practice::safe_entries(state);
     std::string text = safe_entries_text(logs, safe, caveats, catalog);
     const std::optional<raft::NodeId> holder = practice::holder_of_next_entry(logs, safe);
     if (!holder) return text;
     const raft::NodeId node = *holder;
-    const auto loss = practice::run_that_loses_from(state, node, safe.size() + 1);
+    const auto loss = practice::run_that_loses(state, node, safe.size() + 1);
     // Without a run that loses the first entry, the text must not claim that no entry is safe.
     if (!loss && safe.empty()) text.clear();
     append_sentence(text,

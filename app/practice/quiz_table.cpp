@@ -133,7 +133,7 @@ TermTable answered_table_of(const Quiz& quiz) {
     TermTable table = is_about_acknowledgment ? leader_table(quiz, quiz.after) : table_of(quiz);
     if (quiz.possibility.obstacle) highlight_obstacle(table, *quiz.possibility.obstacle);
     if (quiz.kind == Electable || quiz.kind == Safe) add_voters(table, quiz.logs);
-    if (quiz.kind == Safe) table.safe = practice::safe_entries(quiz.logs);
+    if (quiz.kind == Safe) table.safe = practice::safe_entries({quiz.logs});
     if (quiz.kind == Repair) {
         const raft::Index kept =
             practice::common_prefix_length(quiz.logs[quiz.leader].terms, quiz.logs[quiz.follower].terms);

@@ -160,7 +160,7 @@ std::string election_reason(const practice::Logs& logs, std::string_view given, 
 std::string threat_reason(const Quiz& quiz, const Catalog& catalog) {
     const std::optional<practice::PlayedRun> loss = practice::run_of(quiz);
     if (!loss || loss->leaderships.size() > 1) return std::string(catalog.get("quiz.rule_safe"));
-    const practice::Terms safe = practice::safe_entries(quiz.logs);
+    const practice::Terms safe = practice::safe_entries({quiz.logs});
     const raft::NodeId holder = *practice::holder_of_next_entry(quiz.logs, safe);
     const raft::Term term = quiz.logs[holder].terms[safe.size()];
     return catalog.fill("quiz.threat", {{"node", catalog.names().of(loss->leaderships.front().leader)},

@@ -138,7 +138,7 @@ void SetupEditor::search(std::size_t effort) {
     if (is_searched && !possibility_.obstacle) commit_bounds_ = practice::commit_bounds_of(state(), effort);
     // Impossible logs may be started, to see what Raft makes of them. An impossible leader or commit index may not.
     const bool can_start = can_start_with(setup_.cluster, state()) && !(possibility_.obstacle && state().has_states());
-    safe_entries_ = can_start ? std::optional(practice::safe_entries_in(state())) : std::nullopt;
+    safe_entries_ = can_start ? std::optional(practice::safe_entries(state())) : std::nullopt;
 }
 
 // Selects the unsafe entry with the most copies, and the nodes of the repair.
@@ -175,7 +175,7 @@ void SetupEditor::answer_about_selection() {
     loss_.reset();
     repair_.reset();
     if (!safe_entries_) return;
-    loss_ = practice::run_that_loses_from(state_after_origin(state(), possibility_), entry_.node, entry_.index);
+    loss_ = practice::run_that_loses(state_after_origin(state(), possibility_), entry_.node, entry_.index);
     repair_ = practice::repair_of(logs_before_repair(state(), repair_nodes_.leader), repair_nodes_.leader,
                                   repair_nodes_.follower, raft::BackUp::Decrement);
 }

@@ -35,6 +35,13 @@ enum class Mistake : std::uint8_t {
     AppliesRetryAgain,
 };
 
+// The worst that a flaw does by itself.
+enum class Damage : std::uint8_t {
+    Safety,   // a property of Figure 3, or linearizability, can be violated
+    Progress, // the cluster can stay stuck where a correct one makes progress
+    Cost,     // neither is known to happen: the flaw wastes time or space
+};
+
 // All that the program knows about a mistake. Code outside raft/core reads this, and names no single mistake.
 struct MistakeInfo {
     // Bit flags.
@@ -55,15 +62,12 @@ struct MistakeInfo {
         AcceptsHalf = 512,  // half of the members win an election or commit an entry
     };
 
-    // What a mistake can break. One that breaks only progress obeys its rule too strictly.
-    enum class Breaks : std::uint8_t { Safety, Progress };
-
     Mistake mistake;
-    std::string_view id;           // stable: files and translations use it
-    Rule rule;                     // the rule that it gets wrong, by being too lax or too strict
-    RuleSet other_rules = {};      // further rules on which the cluster can then not rely
-    std::string_view section = {}; // of the extended paper, which says how to do it right
-    Breaks breaks = Breaks::Safety;
+    std::string_view id;            // stable: files and translations use it
+    Rule rule;                      // the rule that it gets wrong, by being too lax or too strict
+    RuleSet other_rules = {};       // further rules on which the cluster can then not rely
+    std::string_view section = {};  // of the extended paper, which says how to do it right
+    Damage damage = Damage::Safety; // one that breaks only progress obeys its rule too strictly
     int traits = 0;
 };
 
@@ -71,7 +75,7 @@ struct MistakeInfo {
 inline constexpr auto kMistakes = [] {
     using enum Mistake;
     using enum Rule;
-    using enum MistakeInfo::Breaks;
+    using enum Damage;
     using enum MistakeInfo::Trait;
     return std::to_array<MistakeInfo>({
         // clang-format off

@@ -279,11 +279,6 @@ inline bool errs(const Node& node, Mistake mistake, bool matters, Effects& out) 
     return errs(node, mistake, info(mistake).rule, matters, out);
 }
 
-[[deprecated("use errs")]] inline bool with_mistake(const Node& node, Mistake mistake, bool decision,
-                                                    bool mistaken_decision, Effects& out) {
-    return errs(node, mistake, decision != mistaken_decision, out) ? mistaken_decision : decision;
-}
-
 // Returns how many votes win an election, or copies commit an entry, in a group of this size. That is a majority,
 // unless a mistake accepts half.
 inline int quorum_size(const Options& options, int members) {

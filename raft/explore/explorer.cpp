@@ -30,8 +30,8 @@ bool needs_crashes(const Flaws& flaws) {
 
 bool breaks_only_progress(Flaws flaws) {
     std::erase(flaws, Flaw(raft::Rule::FollowLeaderOfThisTerm)); // it breaks nothing while the members stay the same
-    const auto has = [&](Damage damage) { return std::ranges::count(flaws, damage, damage_of) > 0; };
-    return has(Damage::Progress) && !has(Damage::Safety);
+    const auto has = [&](raft::Damage damage) { return std::ranges::count(flaws, damage, damage_of) > 0; };
+    return has(raft::Damage::Progress) && !has(raft::Damage::Safety);
 }
 
 bool is_within(const Bounds& inner, const Bounds& outer) {

@@ -27,15 +27,14 @@ std::optional<Flaw> find_flaw(std::string_view id) {
     return found == flaws.end() ? std::nullopt : std::optional(*found);
 }
 
-Damage damage_of(const Flaw& flaw) {
+raft::Damage damage_of(const Flaw& flaw) {
     using enum raft::Rule;
-    if (const auto* mistake = std::get_if<raft::Mistake>(&flaw))
-        return raft::info(*mistake).breaks == raft::MistakeInfo::Breaks::Safety ? Damage::Safety : Damage::Progress;
+    if (const auto* mistake = std::get_if<raft::Mistake>(&flaw)) return raft::info(*mistake).damage;
     const auto* rule = std::get_if<raft::Rule>(&flaw);
-    if (rule == nullptr || *rule == RemoveConflicts || *rule == FollowLeaderOfThisTerm) return Damage::Safety;
-    if (*rule == CatchUpBeforeVoting) return Damage::Progress;
-    if (*rule == VoteOnlyInCurrentTerm || *rule == AppendRequestOnce) return Damage::Cost;
-    return raft::info(*rule).kind == raft::RuleKind::Guard ? Damage::Safety : Damage::Progress;
+    if (rule == nullptr || *rule == RemoveConflicts || *rule == FollowLeaderOfThisTerm) return raft::Damage::Safety;
+    if (*rule == CatchUpBeforeVoting) return raft::Damage::Progress;
+    if (*rule == VoteOnlyInCurrentTerm || *rule == AppendRequestOnce) return raft::Damage::Cost;
+    return raft::info(*rule).kind == raft::RuleKind::Guard ? raft::Damage::Safety : raft::Damage::Progress;
 }
 
 void toggle(Flaws& flaws, const Flaw& flaw) {

@@ -21,14 +21,7 @@ std::vector<Flaw> all_flaws();
 std::string_view id_of(const Flaw& flaw);
 std::optional<Flaw> find_flaw(std::string_view id);
 
-// The worst that a flaw does by itself.
-enum class Damage : std::uint8_t {
-    Safety,   // a property of Figure 3, or linearizability, can be violated
-    Progress, // the cluster can stay stuck where a correct one makes progress
-    Cost,     // neither is known to happen: the flaw wastes time or space
-};
-
-Damage damage_of(const Flaw& flaw);
+raft::Damage damage_of(const Flaw& flaw);
 
 // Distinct flaws, in the order of all_flaws().
 using Flaws = std::vector<Flaw>;

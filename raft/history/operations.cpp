@@ -38,7 +38,6 @@ void Operations::add(const sim::World& world, const sim::TraceEvent& event) {
     const auto* client_event = std::get_if<sim::ClientEvent>(&event.payload);
     if (client_event == nullptr) return;
     log_order_.add(world, *client_event);
-    if (log_order_.answer_count() == kSearchedAnswers) searchable_until_ = std::min(searchable_until_, event.at);
     ClientOperations& operations = find_or_add(client_event->client);
     if (client_event->kind == sim::ClientEvent::Kind::Asks) {
         return operations.all.push_back({.started = event.at, .command = client_event->command});

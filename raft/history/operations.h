@@ -53,12 +53,6 @@ class LogOrder {
     bool is_wrong(raft::ClientId client, sim::Time at) const;
 
   private:
-    struct [[deprecated("check::ClientMonitor keeps this state")]] Client {
-        raft::ClientId id;
-        raft::Index earliest, applied_at;
-        raft::RequestNumber failed;
-    };
-
     check::ClientMonitor monitor_;
     SharedList<Answer> mismatches_;
 };
@@ -73,17 +67,12 @@ class Operations {
     const ClientOperations* find(raft::ClientId client) const;
 
     const LogOrder& log_order() const { return log_order_; }
-    // The time of answer number kSearchedAnswers; kNever: there are fewer.
-    [[deprecated("use check::WrongAnswer::is_proved")]] sim::Time searchable_until() const { return searchable_until_; }
-
-    static constexpr std::size_t kSearchedAnswers = check::ClientMonitor::kSearchedAnswers;
 
   private:
     ClientOperations& find_or_add(raft::ClientId client);
 
     std::vector<ClientOperations> clients_;
     LogOrder log_order_;
-    sim::Time searchable_until_ = sim::kNever;
 };
 
 } // namespace history::inline abi

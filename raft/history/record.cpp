@@ -302,11 +302,6 @@ sim::ClientEvent Page::client_event_of(const Record& record) const {
             .from_load = record.is(Record::kFromLoad)};
 }
 
-std::size_t Page::memory_usage() const {
-    return sizeof(*this) + records_.capacity() * sizeof(Record) + words_.capacity() * sizeof(std::uint64_t) +
-           inputs_.capacity() * sizeof(StoredInput);
-}
-
 void Page::reserve_like(const Page& other) {
     reserve_for(records_, other.records_);
     reserve_for(words_, other.words_);

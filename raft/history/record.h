@@ -192,7 +192,6 @@ class Page {
     raft::NodeSet holders_of(const Record& record) const; // the nodes that stored the entry, as far as the node knew
     sim::ClientEvent client_event_of(const Record& record) const;
 
-    std::size_t memory_usage() const;
     // reserve_like() prepares for about as much data as `other` holds. Call shrink_to_fit() after the last write.
     void reserve_like(const Page& other);
     void shrink_to_fit();

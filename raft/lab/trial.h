@@ -10,8 +10,6 @@
 
 namespace lab::inline abi {
 
-[[deprecated("the number of probes follows from the duration and kProbeInterval")]] inline constexpr int kProbes = 100;
-
 // An election has failed if its term had no leader, and a later term began.
 struct TrialCounts {
     int split_votes = 0;   // failed elections with several candidates

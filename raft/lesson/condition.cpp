@@ -5,6 +5,7 @@
 #include "raft/core/join.h"
 #include "raft/file/export/state_json.h"
 #include "raft/file/scenario/config_json.h"
+#include "raft/file/scenario/initial_state_json.h"
 #include "raft/sim/input_fields.h"
 
 namespace lesson::inline abi {

@@ -5,6 +5,7 @@
 
 #include "raft/core/join.h"
 #include "raft/file/scenario/config_json.h"
+#include "raft/file/scenario/initial_state_json.h"
 #include "raft/file/text/json_value.h"
 #include "raft/file/text/name_text.h"
 #include "raft/lesson/condition.h"

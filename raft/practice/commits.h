@@ -38,7 +38,7 @@ struct CommitBounds {
     std::optional<UncommittedEntry> uncommitted;
 };
 
-// Requires a state in which possibility_of_state() finds no obstacle. All searches together visit at most `effort`
+// Requires a state in which possibility_of() finds no obstacle. All searches together visit at most `effort`
 // states.
 CommitBounds commit_bounds_of(const ClusterState& state, std::size_t effort = kFullEffort);
 

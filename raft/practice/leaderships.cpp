@@ -52,11 +52,7 @@ std::optional<PlayedRun> play_leaderships(sim::Config config, std::vector<Leader
     return detail::play_from(std::move(config), std::move(leaderships), final_terms);
 }
 
-Terms safe_entries(const Logs& logs) {
-    return safe_entries_in({logs});
-}
-
-Terms safe_entries_in(const ClusterState& state) {
+Terms safe_entries(const ClusterState& state) {
     const sim::World world = sim::make_world(cluster_in(state));
     // The most up-to-date log can be elected, so it has every safe entry.
     Terms safe =
@@ -66,11 +62,7 @@ Terms safe_entries_in(const ClusterState& state) {
     return safe;
 }
 
-std::optional<PlayedRun> run_that_loses(const Logs& logs, NodeId node, Index index) {
-    return run_that_loses_from({logs}, node, index);
-}
-
-std::optional<PlayedRun> run_that_loses_from(const ClusterState& state, NodeId node, Index index) {
+std::optional<PlayedRun> run_that_loses(const ClusterState& state, NodeId node, Index index) {
     const Logs& logs = state.logs;
     if (index == 0 || index > logs[node].terms.size()) return std::nullopt;
     const sim::World world = sim::make_world(cluster_in(state));
@@ -90,10 +82,6 @@ std::optional<PlayedRun> run_that_loses_from(const ClusterState& state, NodeId n
     }
     if (leaderships.empty()) return std::nullopt;
     return play_leaderships(world.config, std::move(leaderships));
-}
-
-std::optional<Repair> repair_of(const Logs& logs, NodeId leader, NodeId follower) {
-    return repair_of(logs, leader, follower, raft::BackUp::ByOne);
 }
 
 std::optional<Repair> repair_of(const Logs& logs, NodeId leader, NodeId follower, raft::BackUp back_up) {

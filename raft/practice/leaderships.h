@@ -51,16 +51,14 @@ std::optional<PlayedRun> play_leaderships(sim::Config config, std::vector<Leader
 
 // Returns the leading entries that every future leader has, and that therefore stay forever. A future leader
 // need not be electable now: other leaders may first overwrite entries of its voters.
-Terms safe_entries(const Logs& logs);
-Terms safe_entries_in(const ClusterState& state);
+Terms safe_entries(const ClusterState& state);
 inline Index safe_entry_count(const Logs& logs) {
-    return safe_entries(logs).size();
+    return safe_entries({logs}).size();
 }
 
 // Returns a run at whose end no log has this entry, if the entry is not safe. In rare cases the search finds none,
 // and it stays undecided whether the entry can be lost.
-std::optional<PlayedRun> run_that_loses(const Logs& logs, NodeId node, Index index);
-std::optional<PlayedRun> run_that_loses_from(const ClusterState& state, NodeId node, Index index);
+std::optional<PlayedRun> run_that_loses(const ClusterState& state, NodeId node, Index index);
 
 // How a new leader repairs the log of a follower, once it has appended an entry of its own.
 struct Repair {
@@ -71,7 +69,7 @@ struct Repair {
 
 // Returns nullopt if the node cannot be elected, or cannot reach the follower. By default the leader skips to the end
 // of a short log.
-std::optional<Repair> repair_of(const Logs& logs, NodeId leader, NodeId follower);
-std::optional<Repair> repair_of(const Logs& logs, NodeId leader, NodeId follower, raft::BackUp back_up);
+std::optional<Repair> repair_of(const Logs& logs, NodeId leader, NodeId follower,
+                                raft::BackUp back_up = raft::BackUp::ByOne);
 
 } // namespace practice::inline abi

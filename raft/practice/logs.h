@@ -92,23 +92,16 @@ using Labels = std::vector<std::string>;
 // or "710", and "" for an entry that has none. Empty if no entry has one.
 using Commands = std::vector<std::string>;
 
-// Deprecated, and no longer used: such a row is refused with LogsProblem::doubtful_line.
-struct DoubtfulRow {
-    std::string text;
-    bool is_read_as_indexes = false;
-};
-
 struct TypedLogs {
     Logs logs; // in the order typed
     Labels labels;
     std::vector<std::string> ignored; // captions, indexes and remarks, on which no answer depends
     // If the typed indexes begin after 1, each log in `logs` begins with this many assumed entries of term 1.
     Index assumed_entries = 0;
-    std::optional<NodeId> leader = {};            // the first node that the text calls the leader
-    std::vector<Commands> commands = {};          // by node
-    std::optional<DoubtfulRow> doubtful_row = {}; // deprecated: it is never set
-    bool is_renumbered = false;                   // the text has an entry at index 0, which has become index 1
-    VolatileStates states = {};                   // one for each log; their indexes are those of `logs`
+    std::optional<NodeId> leader = {};   // the first node that the text calls the leader
+    std::vector<Commands> commands = {}; // by node
+    bool is_renumbered = false;          // the text has an entry at index 0, which has become index 1
+    VolatileStates states = {};          // one for each log; their indexes are those of `logs`
 };
 
 // Reads a table in which each log has a label, cells and remarks, such as "(a) 1 1 4 @5", and all cells have one

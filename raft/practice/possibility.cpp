@@ -163,11 +163,7 @@ std::vector<ClusterState> choices_of_leader_terms(const ClusterState& state) {
 
 } // namespace
 
-Possibility possibility_of(const Logs& logs, std::size_t effort) {
-    return possibility_of_state({logs}, effort);
-}
-
-Possibility possibility_of_state(const ClusterState& state, std::size_t effort) {
+Possibility possibility_of(const ClusterState& state, std::size_t effort) {
     if (const auto obstacle = obstacle_without_search(state)) return {std::nullopt, obstacle};
     Possibility possibility = StateSearches(state).decide(effort);
     if (possibility.obstacle && state.has_states()) possibility.obstacle = smallest_obstacle(state, effort);

@@ -50,9 +50,8 @@ struct Possibility {
 inline constexpr std::size_t kFullEffort = 150'000;
 
 // Logs may be longer than kMaxEntries only by entries of term 1 with which all of them begin, apart from empty ones.
-Possibility possibility_of(const Logs& logs, std::size_t effort = kFullEffort);
 // Each leader must have a current term. A node that is down has the commit index with which it stopped.
-Possibility possibility_of_state(const ClusterState& state, std::size_t effort = kFullEffort);
+Possibility possibility_of(const ClusterState& state, std::size_t effort = kFullEffort);
 
 // Gives each leader without a current term the lowest one with which the state can occur, among the highest term of the
 // state and the next two. One of several leaders may also get the term of its last entry.

@@ -61,11 +61,4 @@ std::vector<std::string> numbers_up_to(Index last);
 // Takes the answer and its reason from the node's real step.
 Quiz quiz_about(Quiz::Kind kind, const raft::Node& node, const raft::Message& message);
 
-[[deprecated("the step decides which rules are explained")]] inline Quiz quiz_about(Quiz::Kind kind,
-                                                                                    const raft::Node& node,
-                                                                                    const raft::Message& message,
-                                                                                    std::optional<raft::Rule>) {
-    return quiz_about(kind, node, message);
-}
-
 } // namespace practice::inline abi::detail

@@ -162,7 +162,7 @@ Candidate safe_question(Generator& generator, bool wants_figure_8) {
     }
     // The answer is certain only if a run loses the next entry of every log.
     for (NodeId node = 0; candidate.is_hard && node < kNodes; ++node) {
-        if (logs[node].terms.size() > safe && !run_that_loses(logs, node, safe + 1)) return {};
+        if (logs[node].terms.size() > safe && !run_that_loses({logs}, node, safe + 1)) return {};
     }
     return candidate;
 }
@@ -247,9 +247,9 @@ std::optional<NodeId> holder_of_next_entry(const Logs& logs, const Terms& safe) 
 std::optional<PlayedRun> run_of(const Quiz& quiz) {
     const Logs& logs = quiz.logs;
     if (quiz.kind == QuizKind::Safe) {
-        const Terms safe = safe_entries(logs);
+        const Terms safe = safe_entries({logs});
         const std::optional<NodeId> holder = holder_of_next_entry(logs, safe);
-        return holder ? run_that_loses(logs, *holder, safe.size() + 1) : std::nullopt;
+        return holder ? run_that_loses({logs}, *holder, safe.size() + 1) : std::nullopt;
     }
     if (quiz.kind == QuizKind::Repair) {
         std::optional<Repair> repair = repair_of(logs, quiz.leader, quiz.follower);

@@ -47,9 +47,8 @@ class RequestQueue {
         if (empty()) *this = {};
     }
 
-    // The identity of the shared list and its size in bytes.
+    // The identity of the shared list.
     const void* shared_list() const { return list_.get(); }
-    std::size_t shared_bytes() const { return list_ ? list_->capacity() * sizeof(Request) : 0; }
 
     friend bool operator==(const RequestQueue& a, const RequestQueue& b) {
         return std::ranges::equal(a.requests(), b.requests());

@@ -135,10 +135,6 @@ struct ImportedTrace {
     bool has_unread_leader = false; // a line seems to name a leader, but under an unknown key
     std::array<std::vector<UnlistedCommit>, raft::kMaxNodes> unlisted_commits; // by node, sorted by index
 
-    // Returns the input with this event number, which must exist.
-    const Input& input_at(std::uint64_t number) const {
-        return std::ranges::lower_bound(inputs, number, {}, &std::pair<std::uint64_t, Input>::first)->second;
-    }
     // Returns nullptr if the leader may have had a majority.
     const MinorityLeader* find_minority_leader(const raft::Node& leader) const {
         const auto found = std::ranges::find_if(minority_leaders, [&](const MinorityLeader& minority) {

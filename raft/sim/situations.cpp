@@ -329,10 +329,6 @@ MaybeInputs drop_in_flight(const World& world) {
 
 } // namespace
 
-MaybeInputs inputs_for(Situation situation, const World& world) {
-    return inputs_for(situation, world, /*retries=*/true);
-}
-
 MaybeInputs inputs_for(Situation situation, const World& world, bool retries) {
     if (!Capabilities(world).accepts_inputs()) return std::nullopt;
     switch (situation) {

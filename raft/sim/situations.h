@@ -21,10 +21,7 @@ enum class Situation : std::uint8_t {
 
 // Returns the inputs in order, or nullopt if the situation cannot be created now. For SplitVote, a leader that would
 // prevent it is killed first. For KillAfterFirstCopy, a client first sends a request if the leader has no unreplicated
-// entry.
-std::optional<std::vector<Input>> inputs_for(Situation situation, const World& world);
-
-// Also chooses whether that client retries, which it otherwise does; see Request.
-std::optional<std::vector<Input>> inputs_for(Situation situation, const World& world, bool retries);
+// entry. `retries` says whether that client retries; see Request.
+std::optional<std::vector<Input>> inputs_for(Situation situation, const World& world, bool retries = true);
 
 } // namespace sim::inline abi

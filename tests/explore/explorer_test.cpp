@@ -58,7 +58,7 @@ sim::World end_of(const file::Scenario& scenario) {
 
 std::vector<Flaw> flaws_that(bool break_something) {
     std::vector<Flaw> flaws = all_flaws();
-    std::erase_if(flaws, [&](const Flaw& flaw) { return (damage_of(flaw) != Damage::Cost) != break_something; });
+    std::erase_if(flaws, [&](const Flaw& flaw) { return (damage_of(flaw) != raft::Damage::Cost) != break_something; });
     return flaws;
 }
 
@@ -75,7 +75,7 @@ TEST_P(StoredRun, breaks_what_the_card_says_and_passes_with_the_rule) {
     const Story story = story_of(scenario);
     ASSERT_FALSE(std::holds_alternative<std::monostate>(story.breakage));
     const bool stalls = std::holds_alternative<Stall>(story.breakage);
-    EXPECT_EQ(stalls, damage_of(GetParam()) == Damage::Progress);
+    EXPECT_EQ(stalls, damage_of(GetParam()) == raft::Damage::Progress);
     EXPECT_LE(story.step_ends.size(), 9U);
 
     const Story correct = story_of(repaired(scenario));

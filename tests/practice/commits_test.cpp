@@ -119,7 +119,7 @@ void expect_commits_of_explorer(const explore::Bounds& bounds) {
         for (NodeId node = 0; node < nodes.size(); ++node) {
             Explored led = nodes;
             led[node].is_leader = true;
-            const Possibility possibility = possibility_of_state(state_of(led));
+            const Possibility possibility = possibility_of(state_of(led));
             std::ranges::sort(led);
             EXPECT_EQ(possibility.is_possible(), reached.contains(led)) << text_of(state_of(led));
         }
@@ -128,7 +128,7 @@ void expect_commits_of_explorer(const explore::Bounds& bounds) {
             ClusterState state = question;
             for (NodeId node = 0; node < nodes.size(); ++node)
                 state.states[node].commit_index = indexes[node];
-            const std::optional<bool> is_possible = possibility_of_state(state).is_possible();
+            const std::optional<bool> is_possible = possibility_of(state).is_possible();
             const bool is_reached = all_indexes.contains(indexes);
             EXPECT_NE(is_possible, !is_reached) << text_of(state);
             ++count;
@@ -192,7 +192,7 @@ TEST(WhatIsCommitted, rules_out_no_state_of_a_real_run_and_such_a_state_continue
     for (std::uint64_t seed = 1; seed <= tests::by_size<std::uint64_t>(40, 2000); ++seed) {
         for (const ClusterState& state : states_of_random_run(seed)) {
             SCOPED_TRACE(text_of(state));
-            const Possibility possibility = possibility_of_state(state);
+            const Possibility possibility = possibility_of(state);
             ASSERT_FALSE(possibility.obstacle);
             const CommitBounds bounds = commit_bounds_of(state.without_commit_indexes());
             for (NodeId node = 0; node < state.logs.size(); ++node)
@@ -239,7 +239,7 @@ TEST(WhatIsCommitted, is_not_the_old_entry_on_a_majority_in_figure_8) {
     EXPECT_EQ(after.max_commit_indexes, (CommitIndexes{3, 3, 3, 2, 1}));
     EXPECT_EQ(after.replicated, 3U);
     EXPECT_FALSE(after.uncommitted);
-    EXPECT_TRUE(possibility_of_state(example("1 2 4 / 1 2 4 / 1 2 4 / 1 2 / 1 3", "A", {3, 3, 1, 2, 1})).run);
+    EXPECT_TRUE(possibility_of(example("1 2 4 / 1 2 4 / 1 2 4 / 1 2 / 1 3", "A", {3, 3, 1, 2, 1})).run);
 }
 
 TEST(WhatIsCommitted, keeps_followers_below_the_given_commit_index_of_their_leader) {
@@ -254,30 +254,30 @@ TEST(SittingLeader, without_a_term_leads_the_lowest_one_that_it_can) {
     EXPECT_EQ(example("1 3 / 1 3 3 / 1 1", "A").logs[0].current_term, 4U);
     EXPECT_EQ(example("- / - / -", "B").logs[1].current_term, 1U);
     // A guessed term is never the reason for a "No".
-    EXPECT_TRUE(possibility_of_state(example("1 1 / 1 1 / 1 / 1 / 1", "AC")).run);
-    EXPECT_TRUE(possibility_of_state(example("1 1 2 / 1 1 2 / 1 1", "A", {2, 3})).run);
+    EXPECT_TRUE(possibility_of(example("1 1 / 1 1 / 1 / 1 / 1", "AC")).run);
+    EXPECT_TRUE(possibility_of(example("1 1 2 / 1 1 2 / 1 1", "A", {2, 3})).run);
 }
 
 TEST(WhatIsCommitted, knows_a_commit_index_long_before_the_first_typed_index) {
     ClusterState state = example("1 1 @1 / 1 1 @2 / 1 @2", "A", {50});
     for (LogRow& row : state.logs)
         row.terms.insert(row.terms.begin(), 99, 1);
-    EXPECT_TRUE(possibility_of_state(state).run);
+    EXPECT_TRUE(possibility_of(state).run);
     const CommitBounds bounds = commit_bounds_of(state);
     EXPECT_EQ(bounds.max_committed, 50U);
     EXPECT_EQ(bounds.max_commit_indexes, (CommitIndexes{101, 50, 50}));
 }
 
 TEST(CommitIndexes, can_occur_if_only_another_sequence_of_leaders_gives_them) {
-    EXPECT_TRUE(possibility_of_state(example("1 1 2 / 1 1 2 / 1 1", "", {1, 2})).run);
+    EXPECT_TRUE(possibility_of(example("1 1 2 / 1 1 2 / 1 1", "", {1, 2})).run);
 }
 
 TEST(SittingLeader, can_lose_an_entry_that_would_be_safe_after_a_restart) {
     const ClusterState state = example("1 2 @4 / 1 2 @4 / 1 2 @4 / 1 @3 / 1 @3", "E");
-    ASSERT_TRUE(possibility_of_state(state).run);
-    EXPECT_EQ(safe_entries(state.logs), (Terms{1, 2}));
-    EXPECT_EQ(safe_entries_in(state), Terms{1});
-    const std::optional<PlayedRun> loss = run_that_loses_from(state, 0, 2);
+    ASSERT_TRUE(possibility_of(state).run);
+    EXPECT_EQ(safe_entries({state.logs}), (Terms{1, 2}));
+    EXPECT_EQ(safe_entries(state), Terms{1});
+    const std::optional<PlayedRun> loss = run_that_loses(state, 0, 2);
     ASSERT_TRUE(loss);
     for (const LogRow& row : loss->logs)
         EXPECT_LT(common_prefix_length(row.terms, {1, 2}), 2U);
@@ -295,13 +295,13 @@ TEST(ImpossibleState, is_refused_with_its_reason) {
                                        {example("1 2 @2 / 1 2 4 / 1 2 4 / 1 2 4 / 1 3", "", {2}), CommitInLaterTerm},
                                        {example("1 1 @1 / 1 1 / 1", "A", {1, 2}), CommitAboveLeader},
                                        {example("1 1 @1", "A", {1}), SingleLeaderIsBehind}}) {
-        const Possibility possibility = possibility_of_state(state);
+        const Possibility possibility = possibility_of(state);
         ASSERT_TRUE(possibility.obstacle) << text_of(state);
         EXPECT_EQ(possibility.obstacle->kind, Obstacle::Kind::State) << text_of(state);
         EXPECT_EQ(possibility.obstacle->state_problem.fault, fault) << text_of(state);
     }
     // Only A can have led term 1, and it had to restart to begin term 2.
-    const Possibility forgotten = possibility_of_state(example("1 1 @2 / 1 @2 / - @2", "A", {1}));
+    const Possibility forgotten = possibility_of(example("1 1 @2 / 1 @2 / - @2", "A", {1}));
     ASSERT_TRUE(forgotten.obstacle);
     EXPECT_EQ(forgotten.obstacle->kind, Obstacle::Kind::NoSuchCommit);
 }

@@ -40,7 +40,7 @@ TEST(LineRoles, keep_a_title_and_a_heading_from_voting) {
     EXPECT_EQ(read_logs(text).logs, kThreeLogsRead);
     EXPECT_EQ(read_logs("Server state after the crash\n" + kThreeLogs).logs, kThreeLogsRead);
     EXPECT_EQ(roles_in(kThreeLogs + "What is committed?").back(), Remark);
-    EXPECT_EQ(possibility_of(read_logs(text).logs).is_possible(), true);
+    EXPECT_EQ(possibility_of({read_logs(text).logs}).is_possible(), true);
 }
 
 TEST(LineRoles, report_state_on_which_no_answer_depends) {

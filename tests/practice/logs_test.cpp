@@ -55,7 +55,7 @@ TEST(TypedLogs, name_the_row_of_a_problem) {
 
 TEST(Figure7, can_occur_and_has_four_electable_nodes) {
     const Logs logs = logs_of(kFigure7);
-    const Possibility possibility = possibility_of(logs);
+    const Possibility possibility = possibility_of({logs});
     ASSERT_TRUE(possibility.run);
     EXPECT_TRUE(std::ranges::equal(logs_after(*possibility.run), logs, {}, {}, &LogRow::terms));
     EXPECT_EQ(raft::names_of(electable_nodes(logs)), "ABDE");
@@ -67,8 +67,8 @@ TEST(Figure7, can_occur_and_has_four_electable_nodes) {
 }
 
 TEST(Possibility, may_need_a_leader_that_left_no_entry) {
-    EXPECT_EQ(possibility_of(logs_of("1 2 / 1 2 / 1 3")).is_possible(), true);
-    EXPECT_EQ(possibility_of(logs_of("1 2 @3 / 1 2 @3 / 1 3 @3")).is_possible(), false);
+    EXPECT_EQ(possibility_of({logs_of("1 2 / 1 2 / 1 3")}).is_possible(), true);
+    EXPECT_EQ(possibility_of({logs_of("1 2 @3 / 1 2 @3 / 1 3 @3")}).is_possible(), false);
 }
 
 TEST(Possibility, names_the_obstacle) {
@@ -78,7 +78,7 @@ TEST(Possibility, names_the_obstacle) {
                                      {"1 3 / 2 3", LogMatching},
                                      {"1 2 / 2", TwoLeaders},
                                      {"1 @1 / - @0 / - @0", NoElection}}) {
-        const Possibility possibility = possibility_of(logs_of(text));
+        const Possibility possibility = possibility_of({logs_of(text)});
         ASSERT_TRUE(possibility.obstacle) << text;
         EXPECT_EQ(possibility.obstacle->kind, kind) << text;
     }
@@ -130,7 +130,7 @@ void expect_agreement_with_explorer(const explore::Bounds& bounds) {
         for (std::size_t b = a; b < rows.size(); ++b) {
             for (std::size_t c = b; c < rows.size(); ++c) {
                 const Logs logs{rows[a], rows[b], rows[c]};
-                const Possibility possibility = possibility_of(logs);
+                const Possibility possibility = possibility_of({logs});
                 // The explorer sends all missing entries at once, so it cannot leave a follower with a part of them.
                 // Without crashes, its leaders cannot become candidates either.
                 const auto is_kill = [](const sim::TimedInput& timed) {
@@ -157,7 +157,7 @@ TEST(SafeEntries, are_not_those_that_leaders_can_endanger_by_overwriting_others)
         const Logs logs = logs_of(text);
         EXPECT_FALSE(electable_nodes(logs).contains(1));
         EXPECT_EQ(safe_entry_count(logs), 0U) << text;
-        const std::optional<PlayedRun> run = run_that_loses(logs, 0, 1);
+        const std::optional<PlayedRun> run = run_that_loses({logs}, 0, 1);
         ASSERT_TRUE(run) << text;
         for (const Terms& after : logs_after(*run))
             EXPECT_EQ(after.front(), 3U);
@@ -172,7 +172,7 @@ TEST(SafeEntries, survive_and_the_next_one_has_a_run_that_loses_it) {
         const NodeId winner = static_cast<NodeId>(std::countr_zero(electable_nodes(logs).bits()));
         for (NodeId node = 0; node < logs.size(); ++node) {
             for (Index index = 1; index <= logs[node].terms.size(); ++index) {
-                const std::optional<PlayedRun> run = run_that_loses(logs, node, index);
+                const std::optional<PlayedRun> run = run_that_loses({logs}, node, index);
                 ASSERT_EQ(!run, index <= std::min(safe, common_prefix_length(logs[node].terms, logs[winner].terms)));
                 for (const Terms& after : run ? logs_after(*run) : std::vector<Terms>())
                     EXPECT_LT(common_prefix_length(after, logs[node].terms), index);

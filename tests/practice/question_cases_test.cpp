@@ -43,7 +43,7 @@ TEST(QuestionCases, each_case_of_impossible_logs_has_its_own_cause) {
                                                             {"one-leader", TwoLeaders},
                                                             {"election", NoElection}};
     for_each_quiz(QuestionKind::Possible, 10, [&](const Quiz& quiz) {
-        EXPECT_EQ(possibility_of(quiz.logs).is_possible(), quiz.correct == "yes");
+        EXPECT_EQ(possibility_of({quiz.logs}).is_possible(), quiz.correct == "yes");
         EXPECT_TRUE(quiz.correct == "yes" ? run_of(quiz).value().logs == quiz.logs
                                           : quiz.possibility.obstacle.value().kind == causes.at(quiz.case_id));
     });
@@ -54,7 +54,7 @@ TEST(QuestionCases, one_leader_can_lose_any_entry_after_the_safe_ones) {
         const Index next = std::stoull(quiz.correct) + 1;
         for (NodeId node = 0; node < quiz.logs.size(); ++node) {
             if (quiz.logs[node].terms.size() < next) continue;
-            EXPECT_EQ(run_that_loses(quiz.logs, node, next).value().leaderships.size(), 1U);
+            EXPECT_EQ(run_that_loses({quiz.logs}, node, next).value().leaderships.size(), 1U);
         }
     });
 }
@@ -67,7 +67,7 @@ TEST(QuestionCases, a_run_from_possible_logs_reaches_the_state_of_the_node_and_t
             Logs logs;
             for (const raft::Disk& disk : quiz.scenario->config.disks)
                 logs.push_back({terms_of(disk.log), disk.current_term});
-            EXPECT_TRUE(possibility_of(logs).run) << write_logs(logs);
+            EXPECT_TRUE(possibility_of({logs}).run) << write_logs(logs);
             history::Run run(quiz.scenario->config, quiz.scenario->inputs);
             EXPECT_TRUE(run.at(quiz.scenario->now->at).servers[quiz.node.id].node == quiz.node);
             EXPECT_TRUE(run.at(*quiz.scenario->until).servers[quiz.node.id].node == quiz.after);

@@ -62,7 +62,7 @@ TEST(SafeEntries, agree_with_the_explorer_while_old_leaders_are_in_office) {
             const bool is_safe = check::threats_to(world, {index, log.term_at(index)}).empty();
             const explore::Bounds bounds{.terms = highest_term(logs) + 1, .log = 1, .crashes = true};
             EXPECT_NE(is_safe, can_elect_without({world, bounds}, log, index)) << write_logs(logs);
-            if (!is_safe && safe_entries(logs) == terms_of(log)) ++safe_only_after_restart;
+            if (!is_safe && safe_entries({logs}) == terms_of(log)) ++safe_only_after_restart;
         });
     }
     EXPECT_GT(safe_only_after_restart, 0);
@@ -78,7 +78,7 @@ void expect_same_as_explorer(const Logs& logs) {
     for_each_entry(world, [&](const raft::Log& log, Index index) {
         const bool can_be_lost =
             can_elect_without({.start = world, .bounds = bounds, .allowed = {.writes = false}}, log, index);
-        EXPECT_EQ(common_prefix_length(safe_entries(logs), terms_of(log)) < index, can_be_lost) << index;
+        EXPECT_EQ(common_prefix_length(safe_entries({logs}), terms_of(log)) < index, can_be_lost) << index;
         EXPECT_NE(check::threats_to(world, {index, log.term_at(index)}).empty(), can_be_lost) << index;
     });
 }

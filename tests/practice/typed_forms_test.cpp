@@ -106,8 +106,8 @@ TEST(TypedForms, get_the_same_answers_wherever_their_indexes_begin) {
         SCOPED_TRACE(rows);
         const Logs early = typed(std::string("index 2 3\n") + rows).logs;
         const Logs late = typed(std::string("index 102 103\n") + rows).logs;
-        const Possibility expected = possibility_of(early);
-        const Possibility found = possibility_of(late);
+        const Possibility expected = possibility_of({early});
+        const Possibility found = possibility_of({late});
         ASSERT_EQ(found.is_possible(), expected.is_possible().value());
         if (found.run) {
             EXPECT_EQ(safe_entry_count(late), safe_entry_count(early) + 100);
@@ -118,7 +118,7 @@ TEST(TypedForms, get_the_same_answers_wherever_their_indexes_begin) {
 }
 
 TEST(TypedForms, may_have_more_entries_than_a_run_has_clients) {
-    EXPECT_TRUE(possibility_of(typed("index 1000 1001\nS1: 1 2").logs).run);
+    EXPECT_TRUE(possibility_of({typed("index 1000 1001\nS1: 1 2").logs}).run);
 }
 
 TEST(TypedForms, are_refused_if_a_row_that_counts_up_may_be_a_log_or_the_indexes) {

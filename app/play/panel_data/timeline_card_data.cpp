@@ -47,8 +47,8 @@ namespace {
 // Returns the points of the chain, newest first, back to `earliest`.
 std::vector<render::CausePoint> cause_points(const history::Run& run, const why::EventAt& event, sim::Time earliest) {
     CausePath path;
-    why::each_near_cause(run, event, earliest,
-                         [&](const history::RecordedEvent& cause, std::uint64_t effect) { path.add(cause, effect); });
+    why::each_cause(run, event, earliest,
+                    [&](const history::RecordedEvent& cause, std::uint64_t effect) { path.add(cause, effect); });
     return std::move(path.points);
 }
 

@@ -318,7 +318,7 @@ std::vector<Sentence> cause_sentences(const history::Run& run, const why::EventA
     std::vector<Sentence> causes;
     std::vector<std::size_t> input_indices; // indices of the causes that are inputs of the user
     bool previous_was_request = false;      // Whether the previous cause was a request sent by a client.
-    why::each_near_cause(run, event, earliest, [&](const history::RecordedEvent& cause, std::uint64_t effect_number) {
+    why::each_cause(run, event, earliest, [&](const history::RecordedEvent& cause, std::uint64_t effect_number) {
         on_cause(cause, effect_number);
         if (cause.number() == event.number) return;
         const auto& [page, record] = cause;

@@ -132,8 +132,8 @@ std::string names_of_flaws(raft::RuleSet guards, const raft::Options& options, c
             add("safety.rule", catalog.get(rule_key(rule.rule)));
     }
     for (const raft::MistakeInfo& mistake : raft::kMistakes) {
-        const bool weakens_guard = mistake.breaks == raft::MistakeInfo::Breaks::Safety &&
-                                   raft::MistakeSet{mistake.mistake}.rules().has_any(guards);
+        const bool weakens_guard =
+            mistake.damage == raft::Damage::Safety && raft::MistakeSet{mistake.mistake}.rules().has_any(guards);
         if (weakens_guard && options.mistakes.contains(mistake.mistake))
             add("safety.mistake", mistake_name(mistake.mistake, catalog));
     }

@@ -14,7 +14,7 @@
 #include "raft/sim/logs.h"
 #include "raft/why/safety/failures.h"
 #include "raft/why/safety/present_leader.h"
-#include "raft/why/safety/threats.h"
+#include "raft/why/safety/unnoticed_commit.h"
 #include "raft/why/safety/voters.h"
 
 namespace app {

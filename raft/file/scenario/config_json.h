@@ -1,4 +1,4 @@
-// The configuration of a scenario as JSON: cluster options, timing and initial disks.
+// The configuration of a scenario as JSON: cluster options and timing.
 #pragma once
 
 #include <array>
@@ -49,24 +49,6 @@ void add_complete_timing(Json& object, const sim::Timing& timing);
 
 // Returns the range in milliseconds: `[8, 15]`.
 Json range_json(const sim::Range& range);
-
-// Reads a range of link latencies. Unlike timers, which need at least a millisecond, a latency may be 0.
-
-// --- Initial disks ---
-
-// Writes `{ "A": { "term": 4, "voted_for": null, "log": ["1: SET 5", "4: ADD 2"] }, … }`. An entry consists of its term
-// and its command. Its client is not stored, because no client is waiting for a reply at startup. An entry with a
-// foreign command is an object: `{ "term": 4, "command": "x←3" }`.
-std::string write_disks(const std::vector<raft::Disk>& disks);
-
-// Formats an entry as its term and its command: "4: ADD 2".
-std::string write_entry_text(const raft::Entry& entry);
-
-// Parses that format. Returns nullopt for other text, or if the term is not between 1 and sim::kMaxTerm.
-std::optional<raft::Entry> parse_entry(std::string_view text);
-
-inline constexpr std::string_view kEntryForm =
-    "an entry such as \"1: SET 5\", its term from 1 to 1000000000000 and its command";
 
 // --- The whole configuration ---
 

@@ -7,11 +7,19 @@
 #include "raft/sim/logs.h"
 #include "raft/why/answers/trace_facts.h"
 #include "raft/why/safety/failures.h"
-#include "raft/why/safety/pending_messages.h"
 #include "raft/why/safety/present_leader.h"
 
 namespace why::inline abi {
 namespace {
+
+// Returns whether a reply that grants the candidate's present request may still reach it.
+bool is_vote_pending(const sim::World& world, const raft::Node& candidate, NodeId voter) {
+    return std::ranges::any_of(sim::pending_messages(world), [&](const raft::Message* message) {
+        const auto* reply = std::get_if<raft::RequestVoteReply>(&message->body);
+        return reply != nullptr && reply->vote_granted && message->from == voter && message->to == candidate.id &&
+               message->term == candidate.current_term;
+    });
+}
 
 struct IsApplicable {
     const sim::World& world;

@@ -97,10 +97,8 @@ sim::Time Played::commit_time(raft::Index index) const {
 void Played::on_event(const sim::World& world, const sim::TraceEvent& event) {
     if (in_future_ && goal_) goal_->observe(event);
     const bool has_steps = sim::Capabilities(world).knows_all_events();
-    if (const auto* acted = std::get_if<sim::NodeActed>(&event.payload)) {
-        ignored_rules_.insert_all(acted->event.ignored);
-        if (!has_steps) track_role(world.servers[event.node], event.at);
-    }
+    if (!has_steps && std::holds_alternative<sim::NodeActed>(event.payload))
+        track_role(world.servers[event.node], event.at);
     const auto* applied = std::get_if<sim::InputApplied>(&event.payload);
     if (applied != nullptr && std::holds_alternative<sim::Kill>(applied->input)) {
         on_crash(event.node, event.at);

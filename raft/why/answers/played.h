@@ -134,8 +134,6 @@ class Played final : public sim::StepObserver {
     // omission is listed once.
     const std::vector<Omission>& omissions() const { return omissions_; }
 
-    [[deprecated("use omissions")]] raft::RuleSet ignored_rules() const { return ignored_rules_; }
-
     // How often a message from `sender` restarts the node's election timer in the future.
     int timer_resets(NodeId node, NodeId sender) const { return timer_resets_[node][sender]; }
 
@@ -187,7 +185,6 @@ class Played final : public sim::StepObserver {
     std::vector<Election> elections_;
     std::vector<Leadership> leaderships_;
     std::vector<Omission> omissions_;
-    raft::RuleSet ignored_rules_;
     std::array<std::array<int, raft::kMaxNodes>, raft::kMaxNodes> timer_resets_{};
     std::map<raft::Index, sim::Time> commit_times_;
 

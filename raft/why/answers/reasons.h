@@ -49,11 +49,6 @@ class Reasons {
     // claim becomes true anyway. If `sender` is set, it skips the node's reactions to other senders.
     void omissions(NodeId node, raft::RuleSet rules, NodeId sender = raft::kNobody);
 
-    [[deprecated("use omissions")]] void disabled_rules() {
-        for (NodeId node = 0; node < world_.node_count(); ++node)
-            omissions(node, world_.config.options.disabled_rules);
-    }
-
   private:
     using IsRelevant = std::function<bool(const Exchange&)>;
 

@@ -156,13 +156,11 @@ Chain matching_links(const History& history, const History& other, const Chain& 
 
 struct CauseSearch {
     sim::Time earliest = 0;
-    std::size_t max_events = 0;
-    bool is_near = false; // nothing older than kMaxSearchedEvents is searched or replayed
     int trials = kMaxTrials;
 
     // Returns the number of the oldest event that may be searched or replayed.
-    std::uint64_t horizon(const EventAt& event) const {
-        return is_near && event.number > kMaxSearchedEvents ? event.number - kMaxSearchedEvents : 0;
+    static std::uint64_t horizon(const EventAt& event) {
+        return event.number > kMaxSearchedEvents ? event.number - kMaxSearchedEvents : 0;
     }
 
     std::optional<ReducedRun> try_without(const history::Run& run, const EventAt& event, std::uint64_t input) {
@@ -194,8 +192,8 @@ bool stays_listed(const history::Run& run, const EventAt& event, std::uint64_t i
 Chain needed_causes(const history::Run& run, const EventAt& event, CauseSearch& search) {
     const History& history = run.history(event.position.branch);
     Past past(run, event.position, search.earliest);
-    past.limit_searches(search.horizon(event));
-    Chain chain = chain_of(past, event.number, search.max_events);
+    past.limit_searches(CauseSearch::horizon(event));
+    Chain chain = chain_of(past, event.number, kMaxCauses);
     const EventNumbers listed = optional_inputs(history, chain);
     for (const std::uint64_t input : listed) {
         const std::optional<ReducedRun> reduced = search.try_without(run, event, input);
@@ -238,13 +236,13 @@ void add_settings(const history::Run& run, const EventAt& event, const CauseSear
         const sim::ActsOn target = sim::traits_of(mark.input).acts_on;
         if (target != sim::ActsOn::Timing && target != sim::ActsOn::Clock && target != sim::ActsOn::Members) continue;
         // A setting could otherwise override one that is not listed.
-        if (!past.contains(mark.number) || mark.number < search.horizon(event) || settings.size() == kMaxSettings)
+        if (!past.contains(mark.number) || mark.number < CauseSearch::horizon(event) || settings.size() == kMaxSettings)
             return;
         settings.push_back(mark.number);
     }
     EventNumbers unneeded;
     for (const std::uint64_t setting : settings) {
-        if (chain.size() == search.max_events || std::ranges::count(chain, setting, &ChainLink::number) > 0) continue;
+        if (chain.size() == kMaxCauses || std::ranges::count(chain, setting, &ChainLink::number) > 0) continue;
         unneeded.push_back(setting);
         if (run_without(run, event, unneeded)) continue;
         unneeded.pop_back();
@@ -267,14 +265,8 @@ bool starts_chain(const history::Record& record) {
            (record.kind == history::Record::Kind::Client && record.is(history::Record::kFromLoad));
 }
 
-void each_cause(const history::Run& run, const EventAt& event, sim::Time earliest, const Visit& visit,
-                std::size_t max_events) {
-    if (event.number != 0) visit_causes(run, event, {.earliest = earliest, .max_events = max_events}, visit);
-}
-
-void each_near_cause(const history::Run& run, const EventAt& event, sim::Time earliest, const Visit& visit) {
-    if (event.number != 0)
-        visit_causes(run, event, {.earliest = earliest, .max_events = kMaxCauses, .is_near = true}, visit);
+void each_cause(const history::Run& run, const EventAt& event, sim::Time earliest, const Visit& visit) {
+    if (event.number != 0) visit_causes(run, event, {.earliest = earliest}, visit);
 }
 
 void each_effect(const history::History& history, const EventAt& event, sim::Time until, std::size_t max_events,

@@ -17,10 +17,4 @@ struct Miscount {
 // a granted vote those that erased an earlier one. All sets are empty for other events.
 Miscount miscount_of(const history::History& history, const history::RecordedEvent& event);
 
-[[deprecated("use miscount_of")]] inline raft::RuleSet rules_against_count(const history::History& history,
-                                                                           const history::RecordedEvent& event) {
-    return event.record.is(raft::NodeEventKind::RefusesVote) ? raft::RuleSet()
-                                                             : miscount_of(history, event).ignored_rules;
-}
-
 } // namespace why::inline abi

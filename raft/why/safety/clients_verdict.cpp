@@ -4,7 +4,8 @@
 
 namespace why::inline abi {
 
-ClientsVerdict judge_clients(const history::Operations& requests, const sim::Config&, sim::Time now) {
+ClientsVerdict judge_clients(const history::History& history, sim::Time now) {
+    const history::Operations& requests = history.operations();
     ClientsVerdict verdict;
     for (const history::ClientOperations& client : requests.clients()) {
         const auto ended_count =

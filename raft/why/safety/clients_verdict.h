@@ -17,9 +17,6 @@ struct ClientsVerdict {
 };
 
 // Considers the answers up to and including `now`.
-ClientsVerdict judge_clients(const history::Operations& requests, const sim::Config& config, sim::Time now);
-inline ClientsVerdict judge_clients(const history::History& history, sim::Time now) {
-    return judge_clients(history.operations(), history.newest_world().config, now);
-}
+ClientsVerdict judge_clients(const history::History& history, sim::Time now);
 
 } // namespace why::inline abi

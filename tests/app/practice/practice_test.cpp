@@ -106,7 +106,7 @@ TEST(Practice, every_random_question_has_a_reason_in_every_language) {
 TEST(QuizTable, the_bar_for_safe_entries_lies_under_no_other_entry) {
     const practice::Logs logs{{{2, 3, 4}}, {{2, 5}}, {{2, 5}}};
     render::TermTable table = app::table_of(logs);
-    table.safe = practice::safe_entries(logs);
+    table.safe = practice::safe_entries({logs});
     render::View view;
     view.theme = &render::light_theme();
     view.catalog = &app_tests::languages().get("en").catalog;

@@ -255,7 +255,7 @@ TEST(Questions, a_repeated_vote_is_explained_by_the_earlier_vote) {
 TEST(Questions, the_answer_highlights_the_entries_that_violate_log_matching) {
     // The first and the last log agree at index 3, but differ at index 2.
     Quiz quiz{.logs = {{{1, 1, 3}}, {{1}}, {{1, 2, 3}}}};
-    quiz.possibility = practice::possibility_of(quiz.logs);
+    quiz.possibility = practice::possibility_of({quiz.logs});
     EXPECT_THAT(app::table_of(quiz).rows[2].highlighted, testing::IsEmpty());
     EXPECT_THAT(app::answered_table_of(quiz).rows[1].highlighted, testing::IsEmpty());
     EXPECT_THAT(app::answered_table_of(quiz).rows[2].highlighted, testing::ElementsAre(2U, 3U));

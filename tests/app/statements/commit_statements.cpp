@@ -57,7 +57,7 @@ struct AboutState {
     }
 
     practice::Possibility with(raft::NodeId id, raft::Index commit_index) const {
-        return practice::possibility_of_state(state.with_commit_index(id, commit_index));
+        return practice::possibility_of(state.with_commit_index(id, commit_index));
     }
     bool is_ruled_out_from(raft::NodeId id, raft::Index first) const {
         for (raft::Index at = first; at <= state.logs[id].terms.size(); ++at) {
@@ -91,7 +91,7 @@ void check_answers_about_state(const ClusterState& given, Moment& moment) {
     const render::Catalog& catalog = Moment::catalog();
     const ClusterState state = practice::with_terms_of_leaders(given);
     moment.check_example(app::leaders_text(state, given.logs, catalog), {.detail = state});
-    const practice::Possibility possibility = practice::possibility_of_state(state);
+    const practice::Possibility possibility = practice::possibility_of(state);
     if (possibility.obstacle) {
         if (possibility.obstacle->kind >= practice::Obstacle::Kind::State)
             moment.check_example(app::possibility_reason(possibility, {}, state.logs, catalog), {.detail = state});
@@ -204,7 +204,7 @@ void add_impossible_commits(Registry& registry) {
 
 void add_committed_entries(Registry& registry) {
     add_about_state(registry, {"exam.committed_up_to"}, [](const AboutState& about) {
-        return practice::safe_entries_in(about.state).size() >= about.index();
+        return practice::safe_entries(about.state).size() >= about.index();
     });
     add_about_state(registry, {"exam.commit_is_replicated"}, [](const AboutState& about) {
         const raft::NodeSet in_term = about.nodes_that([&](raft::NodeId id) {

@@ -9,7 +9,7 @@ namespace app_tests::statements {
 inline bool weakens_any(const raft::Options& options, raft::RuleSet rules) {
     raft::Options unsafe = options;
     for (const raft::MistakeInfo& mistake : raft::kMistakes) {
-        if (mistake.breaks == raft::MistakeInfo::Breaks::Progress) unsafe.mistakes.erase(mistake.mistake);
+        if (mistake.damage == raft::Damage::Progress) unsafe.mistakes.erase(mistake.mistake);
     }
     return unsafe.broken_rules().has_any(rules);
 }

@@ -109,7 +109,7 @@ void check_answers_about(const Logs& logs, Moment& moment) {
     const auto check = [&](const std::string& text, const Recording& run) {
         moment.check_example(text, {.run = &run, .period = {0, run.end.now}, .detail = logs});
     };
-    const practice::Possibility possibility = practice::possibility_of(logs, 3000);
+    const practice::Possibility possibility = practice::possibility_of({logs}, 3000);
     const practice::Caveats caveats = practice::caveats_of(logs, possibility);
     const Recording origin = recording_of(possibility.run);
     check(app::assumptions_text({logs}, logs, logs.size(), catalog) + app::quiz_assumptions_text(logs, catalog) +
@@ -125,7 +125,7 @@ void check_answers_about(const Logs& logs, Moment& moment) {
     std::optional<practice::PlayedRun> loss;
     for (const Phrase& said : phrases_in(safe)) {
         if (said.key != "exam.can_lose") continue;
-        loss = practice::run_that_loses(logs, said.node("node"), said.number("index"));
+        loss = practice::run_that_loses({logs}, said.node("node"), said.number("index"));
         check(app::loss_ending(said.number("index"), said.number("term"), catalog), recording_of(loss));
         moment.check_example(app::loss_verdict(logs, said.node("node"), said.number("index"), catalog),
                              {.antecedent = &said, .detail = logs});
@@ -236,7 +236,7 @@ void add_obstacles(Registry& registry) {
     add_about_logs(registry, {"exam.more_nodes"}, [](const AboutLogs& about) {
         Logs more = about.logs;
         more.resize(about.said.number("count"));
-        return ends_with(recording_of(practice::possibility_of(more).run), more);
+        return ends_with(recording_of(practice::possibility_of({more}).run), more);
     });
 }
 
@@ -350,8 +350,8 @@ void add_futures(Registry& registry) {
         const AboutLogs safe = about.antecedent();
         const auto holder =
             std::ranges::find_if(about.logs, [&](const practice::LogRow& row) { return safe.has_entry(row.terms); });
-        return practice::possibility_of(appended).run &&
-               practice::run_that_loses(appended, static_cast<NodeId>(holder - about.logs.begin()), safe.index());
+        return practice::possibility_of({appended}).run &&
+               practice::run_that_loses({appended}, static_cast<NodeId>(holder - about.logs.begin()), safe.index());
     });
     registry.rare({"exam.loss_undecided"});
 }

@@ -224,7 +224,7 @@ void add_log_observations(Registry& registry) {
     registry.statement("safety.mistake", [](const Phrase& said, const Context& context) {
         const raft::Mistake mistake = mistake_named(said.phrase("name"));
         return context.world.config.options.mistakes.contains(mistake) &&
-               raft::info(mistake).breaks == raft::MistakeInfo::Breaks::Safety;
+               raft::info(mistake).damage == raft::Damage::Safety;
     });
     registry.statement("safety.unguarded",
                        [](const Phrase& said, const Context&) { return !said.fact("flaws").phrases.empty(); });

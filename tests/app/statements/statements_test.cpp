@@ -34,7 +34,7 @@ constexpr std::uint64_t kSeedsPerCounterexample = 5;
 
 std::vector<explore::Flaw> flaws_with_counterexample() {
     std::vector<explore::Flaw> flaws = explore::all_flaws();
-    std::erase_if(flaws, [](const explore::Flaw& flaw) { return explore::damage_of(flaw) == explore::Damage::Cost; });
+    std::erase_if(flaws, [](const explore::Flaw& flaw) { return explore::damage_of(flaw) == raft::Damage::Cost; });
     return flaws;
 }
 

@@ -29,7 +29,7 @@ void check_story(Moment& moment, const file::Scenario& scenario) {
 // The first runs take the stored counterexamples. Some others search briefly with random flaws and bounds.
 void check_explorer(Moment& moment) {
     const std::vector<explore::Flaw> flaws = explore::all_flaws();
-    if (moment.seed() <= flaws.size() && explore::damage_of(flaws[moment.seed() - 1]) != explore::Damage::Cost) {
+    if (moment.seed() <= flaws.size() && explore::damage_of(flaws[moment.seed() - 1]) != raft::Damage::Cost) {
         const auto path =
             app::counterexample_path(tests::source_folder() / "assets", explore::id_of(flaws[moment.seed() - 1]));
         check_story(moment, std::get<file::Scenario>(app::load_scenario(path.string())));

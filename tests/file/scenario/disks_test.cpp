@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include "raft/file/scenario/initial_state_json.h"
 #include "raft/file/scenario/scenario.h"
 
 namespace {

@@ -5,7 +5,7 @@
 #include "raft/sim/logs.h"
 #include "raft/why/answers/claim.h"
 #include "raft/why/safety/failures.h"
-#include "raft/why/safety/threats.h"
+#include "raft/why/safety/unnoticed_commit.h"
 #include "raft/why/safety/voters.h"
 #include "tests/why/small_clusters.h"
 

@@ -82,7 +82,7 @@ TEST(ClientsVerdict, finds_a_stale_read_after_any_number_of_answers) {
         const history::Run run = with_stale_read(reads, {{60'500 * kMs, sim::Request{1, 1, {raft::Op::Set, 2}}}});
         EXPECT_FALSE(why::judge_clients(run.history(0), 60'650 * kMs).first_inconsistent);
         const why::ClientsVerdict verdict = why::judge_clients(run.history(0), 61'000 * kMs);
-        EXPECT_EQ(verdict.answer_count > history::Operations::kSearchedAnswers, reads == 20);
+        EXPECT_EQ(verdict.answer_count > check::ClientMonitor::kSearchedAnswers, reads == 20);
         ASSERT_TRUE(verdict.first_inconsistent);
         EXPECT_EQ(verdict.first_inconsistent->client, 2U);
         EXPECT_EQ(run.history(0).verdict().wrong_answer->is_proved, reads == 1);

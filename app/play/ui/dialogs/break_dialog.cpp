@@ -28,7 +28,7 @@ struct FlawGroup {
     bool (*contains)(const explore::Flaw&);
 };
 
-template <explore::Damage Damage>
+template <raft::Damage Damage>
 bool is_rule_with(const explore::Flaw& flaw) {
     return std::holds_alternative<raft::Rule>(flaw) && explore::damage_of(flaw) == Damage;
 }
@@ -38,10 +38,10 @@ bool is_a(const explore::Flaw& flaw) {
     return std::holds_alternative<Kind>(flaw);
 }
 
-constexpr std::array kFlawGroups{FlawGroup{"break.safety_rules", 0, is_rule_with<explore::Damage::Safety>},
+constexpr std::array kFlawGroups{FlawGroup{"break.safety_rules", 0, is_rule_with<raft::Damage::Safety>},
                                  FlawGroup{"break.mistakes", 1, is_a<raft::Mistake>},
-                                 FlawGroup{"break.progress_rules", 2, is_rule_with<explore::Damage::Progress>},
-                                 FlawGroup{"break.other_rules", 2, is_rule_with<explore::Damage::Cost>},
+                                 FlawGroup{"break.progress_rules", 2, is_rule_with<raft::Damage::Progress>},
+                                 FlawGroup{"break.other_rules", 2, is_rule_with<raft::Damage::Cost>},
                                  FlawGroup{"break.faults", 2, is_a<sim::StorageFault>}};
 
 void search_status(const Style& style, const LiveSearch& search, Actions& actions) {
@@ -70,7 +70,7 @@ void BreakDialog::flaw_row(const Style& style, const Course& course, const explo
     const std::string id(explore::id_of(flaw));
     const std::string name = flaw_name(flaw, style.catalog);
     const std::string card = lesson::strip_markup(card_text(flaw, style.catalog));
-    const bool breaks = explore::damage_of(flaw) != explore::Damage::Cost;
+    const bool breaks = explore::damage_of(flaw) != raft::Damage::Cost;
     const float padding = std::round(style.em * 0.45F);
     const float indent = std::round(style.em * 1.35F);
     const float width =

@@ -124,7 +124,7 @@ void flaw_buttons(const Style& style, const sim::Config& config, const explore::
         if (!std::exchange(is_first, false)) same_line_if_fits(button_width(style, label));
         return ImGui::Button(label.c_str());
     };
-    const bool breaks = explore::damage_of(flaw) != explore::Damage::Cost;
+    const bool breaks = explore::damage_of(flaw) != raft::Damage::Cost;
     if (breaks && button("break.show", "break_")) actions.emplace_back(ShowWhatBreaks{{flaw}});
     if (!sim::Capabilities(config).can_simulate()) return;
 

@@ -146,7 +146,7 @@ TEST(GeneratedQuestion, needs_thought) {
 
         const practice::Quiz possible = practice::generate_quizzes(lesson::QuestionKind::Possible, seed).front();
         EXPECT_FALSE(plain_obstacle(possible.logs)) << seed;
-        EXPECT_EQ(possibility_of(possible.logs).is_possible(), possible.correct == "yes") << seed;
+        EXPECT_EQ(practice::possibility_of({possible.logs}).is_possible(), possible.correct == "yes") << seed;
         answers.insert(possible.correct);
     }
     EXPECT_GE(std::min(answers.count("yes"), answers.count("no")), 5U);

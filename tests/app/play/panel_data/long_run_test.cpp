@@ -32,7 +32,7 @@ TEST(LongRun, an_old_crash_is_still_a_cause_but_old_steps_are_not_followed) {
     });
     const auto is_old = [&](std::uint64_t number) { return number + why::kMaxSearchedEvents < repair.number; };
     bool names_old_crash = false;
-    why::each_near_cause(run, repair, 0, [&](const history::RecordedEvent& cause, std::uint64_t led_to) {
+    why::each_cause(run, repair, 0, [&](const history::RecordedEvent& cause, std::uint64_t led_to) {
         names_old_crash |= cause.record.is_input<sim::Kill>() && is_old(cause.number());
         EXPECT_FALSE(led_to != 0 && is_old(led_to));
     });
@@ -49,7 +49,7 @@ TEST(LongRun, causes_are_found_without_reading_the_distant_past) {
         events.begin(), events.end(),
         [](const history::RecordedEvent& event) { return event.record.is(raft::NodeEventKind::BecomesLeader); });
     bool names_crash = false;
-    why::each_near_cause(
+    why::each_cause(
         run, {{0, win.record.at}, win.number()}, 0,
         [&](const history::RecordedEvent& cause, std::uint64_t) { names_crash |= cause.record.is_input<sim::Kill>(); });
     EXPECT_TRUE(names_crash);

@@ -75,7 +75,7 @@ TEST(BreakDialog, the_correct_cluster_plays_beside_the_flawed_one_and_stops_at_t
 TEST(BreakDialog, every_stored_run_plays_to_its_end_with_texts_in_every_language) {
     Interface ui;
     for (const explore::Flaw& flaw : explore::all_flaws()) {
-        if (explore::damage_of(flaw) == explore::Damage::Cost) continue;
+        if (explore::damage_of(flaw) == raft::Damage::Cost) continue;
         SCOPED_TRACE(explore::id_of(flaw));
         ui.apply(app::OpenLink{"#breaks=" + std::string(explore::id_of(flaw)) + "&beat=99"});
         ASSERT_NE(ui.lesson(), nullptr);
