@@ -19,6 +19,7 @@ constexpr std::size_t kMaxRunBytes = std::size_t{16} << 20U; // bytes of the unp
 // The keys that belong to no feature.
 constexpr std::array<std::string_view, 4> kContentKeys{"run", "lesson", "scenario", "breaks"};
 constexpr std::array<std::string_view, 4> kPageKeys{"place", "topic", "find", "line"};
+constexpr std::string_view kLogTableName = "logs"; // a value of "tab"
 constexpr std::array<std::string_view, 8> kOptionKeys{"beat", "at", "actions", "lang", "theme", "tab", "why", "panels"};
 
 bool is_key_among(std::span<const std::string_view> keys, std::string_view name) {
@@ -165,13 +166,8 @@ bool read_option(ShareLink& link, std::string_view name, std::string_view value)
     }
     if (name == "at") {
         const auto at = file::parse_milliseconds(value);
-        if (const auto* time = std::get_if<sim::Time>(&at)) link.at = *time;
+        if (const auto* time = std::get_if<sim::Time>(&at)) link.position = *time;
         return std::holds_alternative<sim::Time>(at);
-    }
-    if (name == "actions") {
-        const auto count = parse_integer<std::uint32_t>(value);
-        link.actions = count.value_or(sim::kAllActions);
-        return count.has_value();
     }
     if (name == "lang") {
         link.language = to_lower(value.substr(0, value.find_first_of("-_"))); // "zh-CN"
@@ -185,7 +181,8 @@ bool read_option(ShareLink& link, std::string_view name, std::string_view value)
     if (name == "tab") {
         const auto* const tab = std::ranges::find(kTabNames, to_lower(value));
         if (tab != kTabNames.end()) link.tab = static_cast<Tab>(tab - kTabNames.begin());
-        return link.tab.has_value();
+        if (to_lower(value) == kLogTableName) link.shows_log_table = true;
+        return link.tab || link.shows_log_table;
     }
     if (name == "why") {
         link.question = parse_question(value);
@@ -214,6 +211,7 @@ bool is_link(std::string_view text, Features features) {
 std::variant<ShareLink, file::Problem> read_link(std::string_view text, Features features) {
     ShareLink link;
     bool has_content = false;
+    std::optional<std::uint32_t> action_count; // it may come before "at"
     std::vector<std::string_view> screen_parameters;
     const std::string parameters = parameters_of(text);
     for (std::string_view parameter : file::split_at(parameters, '&')) {
@@ -231,10 +229,14 @@ std::variant<ShareLink, file::Problem> read_link(std::string_view text, Features
             link.page = to_lower(parameter);
         } else if (is_read_by_screen(features, name)) {
             screen_parameters.push_back(parameter);
+        } else if (name == "actions") {
+            action_count = parse_integer<std::uint32_t>(value);
+            if (!action_count) link.ignored.emplace_back(parameter);
         } else if (!read_option(link, name, value)) {
             link.ignored.emplace_back(parameter);
         }
     }
+    if (link.position && action_count) link.position->actions = *action_count;
     link.screen_parameters = raft::join(screen_parameters, "&");
     if (has_content) link.page.clear();
     return link;
@@ -262,11 +264,14 @@ std::string link_parameters(const ShareLink& link) {
     add("breaks", link.counterexample);
     if (link.task) add(link.task->key.name, link.task->id);
     add("beat", link.step ? std::to_string(*link.step) : link.step_id);
-    if (link.at) add("at", file::write_milliseconds(*link.at));
-    if (link.actions != sim::kAllActions) add("actions", std::to_string(link.actions));
+    if (link.position) {
+        add("at", file::write_milliseconds(link.position->at));
+        if (link.position->actions != sim::kAllActions) add("actions", std::to_string(link.position->actions));
+    }
     add("lang", link.language);
     if (link.dark) add("theme", *link.dark ? "dark" : "light");
     if (link.tab) add("tab", kTabNames[static_cast<std::size_t>(*link.tab)]);
+    if (link.shows_log_table) add("tab", kLogTableName);
     if (link.question) add("why", question_parameter(*link.question));
     if (link.no_panels) add("panels", "none");
     return raft::join(parameters, "&");

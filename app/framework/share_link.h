@@ -55,12 +55,12 @@ struct ShareLink {
     std::string page; // a whole parameter that the program resolves, such as "topic=safety"
 
     // How it is shown.
-    std::optional<std::uint64_t> step;        // its number; see lesson::CompiledLesson::number_of()
-    std::string step_id;                      // the step by its id, if `step` is not set
-    std::optional<sim::Time> at;              // where the run is paused
-    std::uint32_t actions = sim::kAllActions; // `at` and this form a sim::Position
-    std::string language;                     // language code; empty: not given
+    std::optional<std::uint64_t> step;     // its number; see lesson::CompiledLesson::number_of()
+    std::string step_id;                   // the step by its id, if `step` is not set
+    std::optional<sim::Position> position; // where the run is paused
+    std::string language;                  // language code; empty: not given
     std::optional<Tab> tab;
+    bool shows_log_table = false;       // a link gives this as tab=logs
     std::optional<why::Claim> question; // the question in the Why tab
     std::optional<bool> dark;
     bool no_panels = false;           // hide the panels, for an <iframe> in another page

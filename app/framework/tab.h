@@ -10,13 +10,12 @@
 namespace app {
 
 // The views of the side panel. Its tab bar groups them: Events with Why, and Node with Clients and Roles.
-// Logs is not a view of the panel, but stored settings and links may name it.
-enum class Tab : std::uint8_t { Events, Why, Node, Logs, Clients, Roles, Code, Safety };
-inline constexpr int kTabCount = 8;
+enum class Tab : std::uint8_t { Events, Why, Node, Clients, Roles, Code, Safety };
+inline constexpr int kTabCount = 7;
 // In the order of Tab. These names must stay stable: files, links, control ids and catalog keys ("panel.NAME") use
 // them.
-inline constexpr std::array<std::string_view, kTabCount> kTabNames{"events",  "why",   "node", "logs",
-                                                                   "clients", "rules", "code", "safety"};
+inline constexpr std::array<std::string_view, kTabCount> kTabNames{"events", "why",  "node",  "clients",
+                                                                   "rules",  "code", "safety"};
 constexpr std::string_view name_of(Tab tab) {
     return kTabNames[static_cast<std::size_t>(tab)];
 }
@@ -25,8 +24,7 @@ class TabSet {
   public:
     static constexpr TabSet all() {
         TabSet tabs;
-        const unsigned every_tab = (1U << static_cast<unsigned>(kTabCount)) - 1;
-        tabs.bits_ = every_tab & ~bit_of(Tab::Logs);
+        tabs.bits_ = (1U << static_cast<unsigned>(kTabCount)) - 1;
         return tabs;
     }
 

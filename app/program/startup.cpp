@@ -57,7 +57,7 @@ StartupError start_with_link(Startup& startup, StartupRequest& request) {
     startup.question = link.question;
     startup.notice = notice_about(link);
     startup.step = step;
-    if (!request.at && !startup.lesson) request.at = link.at;
+    if (!request.at && !startup.lesson && link.position) request.at = link.position->at;
     return std::nullopt;
 }
 

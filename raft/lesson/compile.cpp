@@ -510,10 +510,6 @@ void check_step(const Step& step, const HiddenParts& hidden, const TextLocation&
         defects.push_back({location.step, location.path + "waits_for",
                            "is missing, expected a few words that say what the step waits for"});
     }
-    if (step.log_view && hidden.contains("logs")) {
-        defects.push_back({location.step, location.path + "log_view",
-                           "is true while the logs are hidden, expected them to be shown"});
-    }
     for (std::size_t i = 0; i < step.pointers.size(); ++i) {
         const std::string_view part = std::visit(PartNameOfPointer{}, step.pointers[i]);
         if (!hidden.contains(part)) continue;

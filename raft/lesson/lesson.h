@@ -113,7 +113,6 @@ struct Step {
     std::vector<Pointer> pointers;
     bool dim_rest = false; // dim everything that is not pointed at
 
-    bool log_view = false;       // if any step sets it, that has the effect of Lesson::log_view
     std::optional<Group> camera; // nodes to zoom in on during the step; nullopt: show the whole stage
 
     std::int64_t speed = 50;             // simulated ms per real second, from 1 to 4000

@@ -29,6 +29,7 @@ struct StepContext {
     const std::vector<Note>& notes;
     int nodes;
     sim::Timing& current_timing; // the timing before the step; read_step updates it
+    bool& lesson_has_log_view;   // a step can set it
 };
 
 // An object whose members can be read independently of each other, so that a problem in one does not hide those in the
@@ -178,7 +179,6 @@ Step read_step(const Field& field, const StepContext& context, bool dims_by_defa
         step.pointers.push_back(read_pointer(pointer, context.nodes, context.parts));
     });
     step.dim_rest = fields["dim_rest"].present() ? fields["dim_rest"].boolean() : dims_by_default;
-    if (fields["log_view"].present()) step.log_view = fields["log_view"].boolean();
     if (fields["subject"].present()) step.subject = read_subject(fields["subject"], context.nodes);
     if (fields["marks"].present()) step.marks = read_marks(fields["marks"]);
     if (fields["keep_as"].present()) step.keep_as = read_kept_label(fields["keep_as"]);
@@ -186,6 +186,10 @@ Step read_step(const Field& field, const StepContext& context, bool dims_by_defa
     step.notes = read_note_ids(fields["notes"], context.notes, "the id of one of the lesson's notes");
     if (fields["same_number"].present()) step.has_same_number = fields["same_number"].boolean();
     if (fields["camera"].present()) step.camera = read_group(fields["camera"], context.nodes);
+    if (fields["log_view"].present() && fields["log_view"].boolean()) {
+        context.lesson_has_log_view = true; // a lesson keeps one layout
+        step.camera.reset();                // the table is an overview
+    }
     if (fields["speed"].present()) step.speed = fields["speed"].integer(1, 4000);
     step.inputs = file::read_relative_inputs(fields["inputs"], context.nodes, context.current_timing);
     if (fields["until"].present()) step.until = read_until(fields["until"], context.nodes);
@@ -272,7 +276,7 @@ void read_notes(const Field& field, Lesson& lesson) {
 }
 
 // `lesson` has its languages and notes already.
-Chapter read_chapter(const Field& field, const Lesson& lesson, const PartNames& part_names, bool dims_by_default,
+Chapter read_chapter(const Field& field, Lesson& lesson, const PartNames& part_names, bool dims_by_default,
                      UniqueIds& step_ids) {
     const IndependentFields fields(field, {"id", "title", "world", "hide", "beats"});
     Chapter chapter;
@@ -300,7 +304,8 @@ Chapter read_chapter(const Field& field, const Lesson& lesson, const PartNames& 
         const sim::Config& config = chapter.episodes.back().setup.config;
         chapter.steps.push_back(read_step(
             step.with_names(config.names),
-            {part_names, lesson.languages, lesson.notes, config.options.nodes, current_timing}, dims_by_default));
+            {part_names, lesson.languages, lesson.notes, config.options.nodes, current_timing, lesson.log_view},
+            dims_by_default));
         const bool needs_own_number = chapter.episodes.back().first_step == i || chapter.steps.back().task;
         if (chapter.steps.back().has_same_number && needs_own_number)
             step_fields["same_number"].reject("false in a task, and in the first step of a chapter or world");

@@ -81,6 +81,7 @@ TEST_F(Coverage, every_name_that_files_know_is_used) {
     }
     for (const std::string_view name : app::kTabNames)
         expect("tab=" + std::string(name));
+    expect("tab=logs");
 }
 
 } // namespace

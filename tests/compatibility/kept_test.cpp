@@ -26,8 +26,11 @@ fs::path kept(const std::string& name) {
 
 // A later version may keep more than was there.
 void expect_all_of(const json& before, const json& after) {
-    for (const auto& [key, value] : before.items())
-        EXPECT_EQ(after.value(key, json()), value) << key;
+    for (const auto& [key, value] : before.items()) {
+        // The table of logs is no longer a tab, and the panel shows its first one instead.
+        const json expected = key == "tab" && value == "logs" ? json("events") : value;
+        EXPECT_EQ(after.value(key, json()), expected) << key;
+    }
 }
 
 // Those of all folders whose names begin so.

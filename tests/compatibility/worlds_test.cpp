@@ -70,7 +70,8 @@ std::string worlds_of_links(const std::string& name, const std::string& links) {
         text += fmt::format("{} {}", name, opened != nullptr ? app::link_parameters(opened->link) : "is refused");
         const auto* run =
             opened != nullptr && opened->path.empty() ? std::get_if<file::Scenario>(&opened->opened) : nullptr;
-        if (run != nullptr) text += world_at(run->config, file::current_inputs(*run), opened->link.at.value_or(0));
+        if (run != nullptr)
+            text += world_at(run->config, file::current_inputs(*run), opened->link.position.value_or(0).at);
         text += '\n';
     }
     return text;

@@ -264,10 +264,10 @@ TEST(Compile, a_step_opens_the_newest_matching_message_even_after_its_landing) {
               "step 1 'a': open: matches no message, expected one that is sent by the step's end\n");
 }
 
-TEST(LessonDefects, include_a_table_of_hidden_logs) {
-    EXPECT_EQ(defects_of(lesson_with_steps(step("a", R"("log_view": true, "point": [{ "ring": "B" }])"))), "");
-    EXPECT_EQ(defects_of(lesson_with_steps(step("a", R"("log_view": true, "hide": ["logs"])"))),
-              "step 1 'a': log_view: is true while the logs are hidden, expected them to be shown\n");
+TEST(LessonSteps, log_view_gives_the_whole_lesson_the_table_and_overrides_the_camera) {
+    const lesson::Lesson with_table = read(lesson_with_steps(step("a", R"("log_view": true, "camera": "B")")));
+    EXPECT_TRUE(with_table.log_view);
+    EXPECT_FALSE(with_table.chapters.at(0).steps.at(0).camera);
 }
 
 TEST(LessonDefects, exclude_a_pointer_at_a_node_message_while_clients_are_hidden) {

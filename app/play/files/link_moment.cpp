@@ -33,10 +33,10 @@ std::variant<LinkMoments::Moment, file::Problem> LinkMoments::moment_of(std::str
         const lesson::CompiledEpisode& episode = lesson->episodes[step.episode];
         return Moment{episode.config, episode.inputs, step.start + 1, lesson->steps[last].end};
     }
-    if (const auto* run = std::get_if<file::Scenario>(&opened); run != nullptr && parameters.at) {
-        if (*parameters.at < 0 || *parameters.at > kLatestMoment)
+    if (const auto* run = std::get_if<file::Scenario>(&opened); run != nullptr && parameters.position) {
+        if (parameters.position->at < 0 || parameters.position->at > kLatestMoment)
             return problem_with_link("a moment within the first minute");
-        return Moment{run->config, current_inputs(*run), 0, *parameters.at};
+        return Moment{run->config, current_inputs(*run), 0, parameters.position->at};
     }
     return problem_with_link("lesson=ID&beat=STEP, scenario=ID&at=MS or line=ID");
 }

@@ -22,7 +22,7 @@ bool ever_shows(const lesson::CompiledLesson& lesson, std::optional<std::size_t>
 bool has_log_table(const lesson::CompiledLesson& lesson) {
     if (lesson.lesson.log_view) return true;
     for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
-        if (lesson.step(i).log_view || lesson.step(i).open || !lesson.step(i).keep_as.empty()) return true;
+        if (lesson.step(i).open || !lesson.step(i).keep_as.empty()) return true;
         if (pointer_at(lesson.step(i), Panel::LogTable) != nullptr) return true;
     }
     return false;
@@ -194,8 +194,7 @@ LessonFocus focus_of(const lesson::CompiledLesson& lesson, std::size_t step, con
     focus.kept_logs = kept_logs_of(lesson, step, world.now >= lesson.steps[step].end);
     focus.notes = notes_after(lesson, step + 1);
     focus.is_about_notes = !content.notes.empty() && content.pointers.empty();
-    // A step that asks for the table of logs wants an overview, so its camera does not apply.
-    const raft::NodeSet camera = content.log_view ? raft::NodeSet{} : lesson.steps[step].camera;
+    const raft::NodeSet camera = lesson.steps[step].camera;
     focus.camera = {.from = camera, .to = camera, .progress = 1};
     focus.request_box = focus.points_at(Panel::Request);
     return focus;

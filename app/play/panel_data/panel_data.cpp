@@ -44,7 +44,6 @@ void add_tab_data(PanelData& data, const TabView& view, PanelDataCache& cache, c
     const std::optional<raft::NodeId> node = view_state.selected_node();
     switch (view.tab) {
         case Tab::Events:
-        case Tab::Logs:
         case Tab::Clients: break;
         case Tab::Safety: data.safety = &safety_data(cache.safety, session); break;
         case Tab::Why: {

@@ -115,8 +115,7 @@ std::optional<ShareLink> RunScreen::link_to_step() const {
 ShareLink RunScreen::link() const {
     if (const auto step = link_to_step(); step && !document_.policy().is_users_run) return *step;
     const sim::Position position = document_.session().position();
-    ShareLink link{
-        .at = position.at, .actions = position.actions, .language = settings().language, .tab = view_state_.tab};
+    ShareLink link{.position = position, .language = settings().language, .tab = view_state_.tab};
     // An unchanged bundled scenario needs only its name.
     if (is_unchanged()) link.scenario = document_.origin().name;
     if (link.scenario.empty()) link.run = file::write_compactly(document_.session().scenario());

@@ -57,7 +57,7 @@ TEST(ShareLink, carries_the_run_its_time_and_the_view) {
     const auto parsed = app::read_link(link_to_a_run(), app::features());
     const ShareLink& link = std::get<ShareLink>(parsed);
     EXPECT_NE(link.run.find("\"kill\""), std::string::npos);
-    EXPECT_EQ(link.at, 450 * kMs);
+    EXPECT_EQ(link.position, sim::Position(450 * kMs));
     EXPECT_EQ(link.language, "zh");
     EXPECT_EQ(link.tab, app::Tab::Why);
 }

@@ -179,13 +179,11 @@ bool is_shipped_file(const Workspace& workspace, const std::string& path) {
 void add_view_of_link(const Workspace& workspace, const OpenedShareLink& opened, Actions& actions) {
     const ShareLink& link = opened.link;
     if (!link.screen_parameters.empty()) actions.emplace_back(ApplyLinkParameters{{}, link.screen_parameters});
-    if (link.tab == Tab::Logs) {
-        actions.emplace_back(ShowLogTable{true});
-    } else if (link.tab) {
+    if (link.shows_log_table) actions.emplace_back(ShowLogTable{true});
+    if (link.tab)
         play_state(workspace).view_state.tab = *link.tab; // unlike ShowTab, this leaves a collapsed panel closed
-    }
     if (opened.step) actions.emplace_back(GoToStep{*opened.step});
-    if (link.at) actions.emplace_back(PauseAt{{}, {*link.at, link.actions}});
+    if (link.position) actions.emplace_back(PauseAt{{}, *link.position});
     if (link.question) actions.emplace_back(AskWhyNot{link.question});
     if (auto notice = notice_about(link)) actions.emplace_back(ShowNotice{std::move(*notice)});
 }

@@ -38,7 +38,6 @@ void draw_tab_content(const Style& style, const RunContext& context, Tab tab, Si
     switch (tab) {
         case Tab::Events: memory.events.show(style, context, actions); break;
         case Tab::Node: node_tab(style, context, highlighted, actions); break;
-        case Tab::Logs: break;
         case Tab::Clients: clients_tab(style, context, actions); break;
         case Tab::Why:
             ImGui::PushStyleColor(ImGuiCol_Button, to_u32(is_on_card ? style.theme.surface : style.theme.sunken));
