@@ -27,8 +27,7 @@ struct Rows {
                 .to = all()[end - 1].at,
                 .first = row,
                 .count = end - row,
-                .open = end == size() &&
-                        (replicates_load || all()[row].similar_step == SimilarStep::ElectionWithoutMajority)};
+                .open = end == size() && (replicates_load || all()[row].similar_step == SimilarStep::FutileElection)};
     }
 
     // One entry of a steady load: the highlights after a commit, up to and including the next commit.

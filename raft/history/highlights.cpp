@@ -4,6 +4,7 @@
 #include <array>
 
 #include "raft/core/events.h"
+#include "raft/history/futile_election.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/input_group.h"
 
@@ -159,24 +160,6 @@ bool is_leader(std::uint8_t state) {
     return node.up() && node.role() == raft::Role::Leader;
 }
 
-bool is_election_event(NodeEventKind kind) {
-    switch (kind) {
-        case NodeEventKind::StartsElection:
-        case NodeEventKind::GrantsVote:
-        case NodeEventKind::RefusesVote:
-        case NodeEventKind::CountsVote:
-        case NodeEventKind::CountsRefusal:
-        case NodeEventKind::RequestsPreVotes:
-        case NodeEventKind::GrantsPreVote:
-        case NodeEventKind::RefusesPreVote:
-        case NodeEventKind::CountsPreVote:
-        case NodeEventKind::CountsPreVoteRefusal:
-        case NodeEventKind::AdoptsTerm:
-        case NodeEventKind::StepsDown: return true;
-        default: return false;
-    }
-}
-
 // True if both are the same step: taken by another node, or in response to another node.
 bool is_same_step(const Highlight& a, const Highlight& b) {
     if (a.similar_step != b.similar_step) return false;
@@ -202,7 +185,7 @@ bool is_same_step(const Highlight& a, const Highlight& b) {
         case SimilarStep::CountsVote:
         case SimilarStep::CountsRefusal: return a.node == b.node && a.term == b.term && a.peer != b.peer;
         case SimilarStep::AdoptsTerm: return a.term == b.term;
-        case SimilarStep::ElectionWithoutMajority:
+        case SimilarStep::FutileElection:
         case SimilarStep::LoadReplication: return true;
     }
     return false;
@@ -297,11 +280,8 @@ void Highlights::add(const sim::World& world, const Page& page, const Record& re
     highlight.similar_step = SimilarStep::Nothing;
     if (!is_node_event) return;
     const auto kind = static_cast<NodeEventKind>(record.subkind);
-    const bool peer_is_leader = record.peer < raft::kMaxNodes && is_leader(cluster_.state(record.peer));
-    const bool follows_leader =
-        peer_is_leader && (kind == NodeEventKind::AdoptsTerm || kind == NodeEventKind::StepsDown);
-    const bool without_majority = is_election_event(kind) && !follows_leader && !cluster_.reaches_majority(record.node);
-    highlight.similar_step = without_majority ? SimilarStep::ElectionWithoutMajority : similar_step_of(kind);
+    highlight.similar_step =
+        is_of_futile_election(cluster_, record) ? SimilarStep::FutileElection : similar_step_of(kind);
 }
 
 // A leader that learns of one more copy of an entry usually commits it soon, so this gets no row. It does get one
@@ -422,7 +402,7 @@ bool Highlights::continues_row(const Highlight& next) const {
     if (all_.empty() || !is_same_step(all_.back(), next)) return false;
     if (periods_.all().back().start_time > all_.back().at) return false;
     const bool spans_heartbeats =
-        next.similar_step == SimilarStep::ElectionWithoutMajority || next.similar_step == SimilarStep::LoadReplication;
+        next.similar_step == SimilarStep::FutileElection || next.similar_step == SimilarStep::LoadReplication;
     return spans_heartbeats || rounds_between(all_.back().at, next.at).size() < kMinRoundsPerRow;
 }
 

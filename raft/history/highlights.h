@@ -63,8 +63,8 @@ enum class SimilarStep : std::uint8_t {
     RemovesConflict,
     KeepsUncommitted,
     TakesSnapshot,
-    ElectionWithoutMajority, // an election and all its steps while no majority can be reached
-    LoadReplication,         // replication of the requests of a steady load
+    FutileElection,  // all steps of such an election; see futile_election.h
+    LoadReplication, // replication of the requests of a steady load
 };
 
 // Never returns the last two, which depend on the state of the cluster.

@@ -38,8 +38,7 @@ Leadership ClusterSummary::leadership() const {
     Leadership found;
     for (raft::NodeId id = 0; id < node_count_; ++id) {
         const Record node{.term = nodes_.at(id).term, .state = nodes_.at(id).state};
-        const bool is_leader = node.up() && node.role() == raft::Role::Leader;
-        if (is_leader && (found.leader == raft::kNobody || node.term > found.term))
+        if (is_leader(id) && (found.leader == raft::kNobody || node.term > found.term))
             found = {id, node.term, node.paused()};
     }
     if (found.leader != raft::kNobody) found.has_quorum = reaches_majority(found.leader);
@@ -61,6 +60,19 @@ bool ClusterSummary::reaches_majority(raft::NodeId node) const {
         if (other.up() && !other.paused() && linked) reached.insert(id);
     }
     return configurations_.at(node).quorum(reached).is_reached();
+}
+
+bool ClusterSummary::is_confined_to_minority(raft::NodeId node) const {
+    for (raft::NodeId id = 0; id < node_count_; ++id) {
+        const bool receives = id == node || (Record{.state = state(id)}.up() && !dead_links_.at(node)[id]);
+        if (receives && reaches_majority(id)) return false;
+    }
+    return true;
+}
+
+bool ClusterSummary::is_leader(raft::NodeId node) const {
+    const Record current{.state = state(node)};
+    return current.up() && current.role() == raft::Role::Leader;
 }
 
 LeadershipPeriods::LeadershipPeriods(const ClusterSummary& cluster, raft::Index committed) {

@@ -46,6 +46,9 @@ class ClusterSummary {
     // True if the node and the running nodes with which it can exchange messages in both directions are a majority
     // of the members that its own log names. A link that loses all messages counts as cut.
     bool reaches_majority(raft::NodeId node) const;
+    // True if neither the node nor any running node at which its messages arrive reaches a majority.
+    bool is_confined_to_minority(raft::NodeId node) const;
+    bool is_leader(raft::NodeId node) const;
 
   private:
     struct Node {

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "raft/history/futile_election.h"
 #include "raft/history/highlights.h"
 #include "raft/sim/capabilities.h"
 #include "raft/sim/input_group.h"
@@ -83,16 +84,6 @@ bool has_role(const sim::World& world, raft::NodeId node, raft::Role role) {
 std::ptrdiff_t count_in_term(const sim::World& world, raft::Term term, raft::Role role) {
     return std::ranges::count_if(world.servers, [&](const sim::Server& server) {
         return server.node.current_term == term && has_role(world, server.node.id, role);
-    });
-}
-
-// Returns whether the node's requests arrive at no node that reaches a majority. Its elections then disturb nobody.
-bool is_confined_to_minority(const sim::World& world, raft::NodeId node) {
-    const ClusterSummary cluster(world);
-    return std::ranges::none_of(world.servers, [&](const sim::Server& other) {
-        const sim::Link& link = world.network.link(node, other.node.id);
-        const bool receives = other.node.id == node || (other.up && !link.cut && link.loss_percent < 100);
-        return receives && cluster.reaches_majority(other.node.id);
     });
 }
 
@@ -186,13 +177,6 @@ bool is_election_event(const Record& record) {
     return record.is(NodeEventKind::StartsElection) || record.is(NodeEventKind::AdoptsTerm) ||
            record.is(NodeEventKind::GrantsVote) || record.is(NodeEventKind::RefusesVote) ||
            record.is(NodeEventKind::CountsVote) || record.is(NodeEventKind::CountsRefusal);
-}
-
-// Returns whether this event of an election belongs to a candidate that is confined to a minority.
-bool is_of_futile_election(const sim::World& world, const Record& record) {
-    const bool is_candidates_event = record.role() != raft::Role::Follower && !record.is(NodeEventKind::RefusesVote);
-    const raft::NodeId candidate = is_candidates_event ? record.node : record.peer;
-    return candidate < world.node_count() && is_confined_to_minority(world, candidate);
 }
 
 bool is_reply_to_leader(const Record& message, raft::NodeId leader) {
@@ -312,7 +296,7 @@ std::optional<StopKind> Stops::classify_node_event(const sim::World& world, cons
     }
 
     const bool is_after_futile_election = context_.futile_term != 0 && record.term != context_.futile_term;
-    if (is_after_futile_election && is_election_event(record) && is_of_futile_election(world, record))
+    if (is_after_futile_election && is_election_event(record) && is_of_futile_election(ClusterSummary(world), record))
         return std::nullopt;
 
     std::optional<StopKind> kind;
@@ -431,7 +415,8 @@ void Stops::remember_node_event(const sim::World& world, const Page& page, const
             break;
         case NodeEventKind::StepsDown: context_.leaders.remove(record.node); break;
         default:
-            if (context_.futile_term == 0 && is_election_event(record) && is_of_futile_election(world, record))
+            if (context_.futile_term == 0 && is_election_event(record) &&
+                is_of_futile_election(ClusterSummary(world), record))
                 context_.futile_term = record.term;
     }
 }

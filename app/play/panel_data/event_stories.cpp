@@ -101,7 +101,7 @@ class StoryCollector {
         // The sentence about an abandoned membership change borrows the number of another event, but has no node.
         const bool is_abandoned_change = range_.count == 1 && sentence.node != record.node;
         if (is_abandoned_change) return false;
-        if (highlight(0).similar_step == history::SimilarStep::ElectionWithoutMajority) {
+        if (highlight(0).similar_step == history::SimilarStep::FutileElection) {
             add_futile_elections();
             return true;
         }

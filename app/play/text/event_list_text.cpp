@@ -215,7 +215,7 @@ TitleKeys keys_of(history::SimilarStep step) {
         case history::SimilarStep::TakesSnapshot: return {"alike.takes_snapshot"};
         case history::SimilarStep::Nothing:
         case history::SimilarStep::KeepsUncommitted:
-        case history::SimilarStep::ElectionWithoutMajority:
+        case history::SimilarStep::FutileElection:
         case history::SimilarStep::LoadReplication: break; // they have sentences of their own
     }
     return {};
@@ -295,7 +295,7 @@ Sentence sentence_of_grouped_row(const history::History& history, const history:
     sentence.detail.clear();
     sentence.parts.clear();
     sentence.other_titles.clear();
-    if (highlight.similar_step == history::SimilarStep::ElectionWithoutMajority) {
+    if (highlight.similar_step == history::SimilarStep::FutileElection) {
         sentence.title = failed_elections_text(group, catalog);
         sentence.node = raft::kNobody;
         sentence.citation.clear(); // the grouped events follow different rules
