@@ -243,7 +243,7 @@ std::size_t LessonLibrary::resume_step(std::string_view name) const {
     const std::vector<LibraryLesson::Step>& steps = find(name)->steps;
     const auto found = std::ranges::find(steps, progress_.find(name)->step, &LibraryLesson::Step::id);
     if (found == steps.end() || found + 1 == steps.end()) return 0;
-    // An earlier version may have stored the end of the lesson before its last step was divided.
+    // The last step may have been divided since the user finished the lesson.
     if (is_finished(name) && std::all_of(found + 1, steps.end(), std::mem_fn(&LibraryLesson::Step::has_same_number)))
         return 0;
     return static_cast<std::size_t>(found - steps.begin());

@@ -7,6 +7,7 @@
 #include "app/homework/assignment/student_names.h"
 #include "app/homework/assignment_editor.h"
 #include "app/practice/assignment_files.h"
+#include "app/practice/progress_upgrade.h"
 #include "raft/lesson/lesson_json.h"
 
 namespace app {
@@ -79,6 +80,7 @@ std::shared_ptr<AssignmentWork> StudentHomework::open_with(Assignment assignment
     if (!work) {
         work =
             std::make_shared<AssignmentWork>(std::move(assignment), AssignmentWork::Source::File, progress, languages_);
+        upgrade_work(*work);
     }
     std::erase_if(opened_, [&](const auto& other) { return other.expired() || other.lock() == work; });
     opened_.insert(opened_.begin(), work);

@@ -10,17 +10,9 @@
 namespace app {
 namespace {
 
-// The tries at a shipped drill are numbered from here on, and begin with first_drill_round(). Older progress files have
-// tries with lower numbers, which keep the questions that their answers belong to.
+// The tries at a shipped drill are numbered from here on, and begin with first_drill_round(). A try with a lower number
+// asks the questions of quizzes_of().
 constexpr std::uint32_t kFirstDrillTry = 1'000'000;
-
-// Older progress files record which cases of a kind the student has solved. Returns the others, or all if none is left.
-std::vector<std::string> unsolved_cases(const std::vector<std::string>& cases, const Work& work) {
-    std::vector<std::string> unsolved = cases;
-    std::erase_if(unsolved,
-                  [&](const std::string& id) { return work.scores.contains(id) && work.scores.at(id).right > 0; });
-    return unsolved.empty() ? cases : unsolved;
-}
 
 } // namespace
 
@@ -157,8 +149,9 @@ std::vector<practice::Quiz> AssignmentWork::quizzes_of_try(std::size_t task, std
     const std::vector<std::string>& cases = exercise.task.cases;
     if (assignment_.is_homework) return quizzes_of(assignment_, exercise, student());
     if (number < kFirstDrillTry || cases.empty()) return quizzes_of(assignment_, exercise, "", number);
-    return first_drill_round(number == kFirstDrillTry ? unsolved_cases(cases, stored()) : cases,
-                             hash_of_text(number, exercise.id));
+    const auto& first_cases = stored().first_cases;
+    const bool has_own_cases = number == kFirstDrillTry && first_cases.contains(exercise.id);
+    return first_drill_round(has_own_cases ? first_cases.at(exercise.id) : cases, hash_of_text(number, exercise.id));
 }
 
 QuizPlayer AssignmentWork::resume_questions(std::size_t task) const {
@@ -197,30 +190,6 @@ void AssignmentWork::record(std::size_t task, const QuizPlayer& player) {
     }
     store_answer(task, player.answer());
     if (player.is_finished()) edit().finished[id] = 0; // questions have no moves to count
-}
-
-// The result is that of the stored answers or, if there are none, the sum over the drill's cases.
-Score AssignmentWork::earlier_score(std::size_t task) const {
-    const Answer answer = stored_answer(task);
-    Score score;
-    if (answer.empty()) {
-        for (const std::string& id : assignment_.exercises[task].task.cases) {
-            if (!stored().scores.contains(id)) continue;
-            score.right += stored().scores.at(id).right;
-            score.asked += stored().scores.at(id).asked;
-        }
-        return score;
-    }
-    const QuizPlayer player = resume_questions(task);
-    return {player.right_count(), player.answer().size()};
-}
-
-void AssignmentWork::add_missing_scores() {
-    for (std::size_t task = 0; task < assignment_.exercises.size(); ++task) {
-        const std::string& id = assignment_.exercises[task].id;
-        if (is_challenge(task) || stored().scores.contains(id)) continue;
-        if (const Score score = earlier_score(task); score.asked > 0) edit().scores[id] = score;
-    }
 }
 
 } // namespace app

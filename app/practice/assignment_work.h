@@ -69,15 +69,11 @@ class AssignmentWork {
     void record(std::size_t task, const ChallengePlayer& player);
     void record(std::size_t task, const QuizPlayer& player);
 
-    // Earlier versions stored only the answers of a drill, or scores by case. This gives such drills their scores.
-    void add_missing_scores();
-
   private:
     bool is_signed_in() const;
     std::uint32_t stored_try_number(std::size_t task) const;
     std::uint32_t try_number(std::size_t task) const;
     std::vector<practice::Quiz> quizzes_of_try(std::size_t task, std::uint32_t number) const;
-    Score earlier_score(std::size_t task) const;
     void keep_for_undo(std::size_t task, EarlierTry earlier);
     void store_answer(std::size_t task, const Answer& answer);
 

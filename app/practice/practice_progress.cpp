@@ -26,10 +26,13 @@ void read_questions(const json& object, Work& work) {
         work.try_numbers[id] = count_in(count);
     for (const auto& [id, score] : member_of(object, "scores").items())
         work.scores[id] = read_score(score);
+    for (const auto& [id, cases] : member_of(object, "first_cases").items())
+        work.first_cases[id] = strings_in(cases);
 }
 
 void write_questions(const Work& work, json& object) {
     if (!work.try_numbers.empty()) object["restarts"] = work.try_numbers;
+    if (!work.first_cases.empty()) object["first_cases"] = work.first_cases;
     for (const auto& [id, score] : work.scores)
         object["scores"][id] = write_score(score);
 }
@@ -157,11 +160,7 @@ std::string ExamTry::answer_to(std::string_view id) const {
 }
 
 Rating Work::rating_of(const Exercise& exercise) const {
-    const auto* challenge = std::get_if<lesson::Challenge>(&exercise.task.what);
-    if (challenge == nullptr || !finished.contains(exercise.id)) return Rating::None;
-    if (ratings.contains(exercise.id)) return ratings.at(exercise.id);
-    // Older progress files store no rating, so it follows from the number of moves.
-    return finished.at(exercise.id) <= challenge->par ? Rating::AtPar : Rating::Solved;
+    return finished.contains(exercise.id) && ratings.contains(exercise.id) ? ratings.at(exercise.id) : Rating::None;
 }
 
 PracticeProgress::PracticeProgress(std::filesystem::path file) : SharedFile(std::move(file)) {

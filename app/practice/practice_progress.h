@@ -34,8 +34,10 @@ struct EarlierTry {
 struct Work {
     Answers answers;
     std::map<std::string, std::uint32_t, std::less<>> try_numbers; // by task; the number chooses the questions
-    // Maps the id of a drill to the score that its card shows. Older files have scores by the id of a case instead.
+    // Maps the id of a drill to the score that its card shows.
     std::map<std::string, Score, std::less<>> scores;
+    // Maps the id of a drill to the cases of its first try, if that leaves out some that the student had solved before.
+    std::map<std::string, std::vector<std::string>, std::less<>> first_cases;
     // Maps the id of each task that was ever finished to its lowest number of moves.
     std::map<std::string, std::size_t, std::less<>> finished;
     std::map<std::string, Rating, std::less<>> ratings; // the best of each challenge

@@ -1,5 +1,6 @@
 #include "app/practice/practice_state.h"
 
+#include "app/practice/progress_upgrade.h"
 #include "raft/practice/question_cases.h"
 
 namespace app {
@@ -25,6 +26,7 @@ PracticeState::PracticeState(const Workspace& workspace, Assignment shipped)
       question_kinds(std::make_shared<AssignmentWork>(drills_of_question_kinds(), AssignmentWork::Source::QuestionKinds,
                                                       progress, workspace.languages)),
       setup(workspace.folders.setup_file()) {
+    upgrade_progress(*this, workspace.assets);
     workspace.storage.add(progress);
     workspace.storage.add(setup);
 }

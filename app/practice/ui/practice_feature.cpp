@@ -208,19 +208,6 @@ class EssayItemKind final : public ItemKind {
     }
 };
 
-// The cards show stored scores, which earlier versions did not write. The next save stores those that are added here.
-void add_missing_scores(const Workspace& workspace) {
-    PracticeState& state = practice_state(workspace);
-    state.challenges->add_missing_scores();
-    state.question_kinds->add_missing_scores();
-    ExamTry exam = state.progress.exam();
-    if (!exam.is_finished || exam.score.asked > 0) return;
-    const auto source = load_exam_source(workspace.assets);
-    if (!std::holds_alternative<ExamSource>(source)) return; // opening the exam reports the problem
-    exam.score = mark_exam(exam_questions(std::get<ExamSource>(source), exam), exam).total;
-    state.progress.set_exam(std::move(exam));
-}
-
 // If the challenges cannot be read, the program runs without them and says why.
 std::optional<Notice> set_up_practice(const Workspace& workspace) {
     LoadedAssignment loaded = load_challenges(workspace.assets);
@@ -229,7 +216,6 @@ std::optional<Notice> set_up_practice(const Workspace& workspace) {
         return error_notice("error.open", problem_line("", *problem));
     }
     workspace.shared.emplace<PracticeState>(workspace, std::get<Assignment>(std::move(loaded)));
-    add_missing_scores(workspace);
     return std::nullopt;
 }
 

@@ -414,9 +414,11 @@ TEST(Challenges, hints_lead_to_the_goal_and_cost_two_stars_until_it_is_solved_wi
 TEST(Challenges, keep_the_par_of_an_older_progress_file) {
     const TempFolder folder;
     // That format stores only numbers of moves. The first is at par, and the second above it.
-    std::ofstream(folder.path() / "old.json")
+    std::filesystem::create_directory(folder.path() / "state");
+    std::ofstream(folder.path() / "state" / "practice.json")
         << R"({"work": {"challenges": {"finished": {"figure-8": 14, "no-leader": 9}}}})";
-    const app::PracticeProgress progress(folder.path() / "old.json");
+    Interface ui({.folder = folder.path()});
+    const app::PracticeProgress& progress = app::practice_state(ui.program().workspace()).progress;
     EXPECT_EQ(progress.find("challenges").rating_of(challenge_named("figure-8")), Rating::AtPar);
     EXPECT_EQ(progress.find("challenges").rating_of(challenge_named("no-leader")), Rating::Solved);
 }
