@@ -7,7 +7,6 @@
 #include <nlohmann/json.hpp>
 
 #include "raft/core/utf8.h"
-#include "raft/file/text/json_slips.h"
 #include "raft/file/text/json_writer.h"
 #include "raft/file/text/typed_text.h"
 
@@ -19,7 +18,11 @@ namespace {
 
 constexpr std::string_view kJsonWhitespace = " \t\r\n";
 
-using detail::is_typographic_quote;
+// Word processors and input methods write these instead of a straight quotation mark.
+bool is_typographic_quote(char32_t code) {
+    constexpr std::u32string_view kQuotes = U"\u201C\u201D\u201E\u201F\u2033\u00AB\u00BB\uFF02";
+    return kQuotes.find(code) != std::u32string_view::npos;
+}
 
 class Tidier {
   public:
@@ -213,8 +216,7 @@ class TreeBuilder {
 
     std::variant<JsonValue, Problem> take_result() {
         if (!problem.found()) return std::move(root);
-        const auto slip = syntax_error ? detail::find_json_slip(text_, *syntax_error, begin_.line) : std::nullopt;
-        return slip ? Problem{line_and_column(text_, begin_, slip->offset), slip->message} : *problem.get();
+        return *problem.get();
     }
 
   private:
