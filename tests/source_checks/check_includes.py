@@ -65,7 +65,7 @@ UPWARD_INCLUDES = {
 }
 
 # Standard headers that only app/ may include.
-ONLY_IN_APP = {"chrono", "thread", "random", "fstream", "iostream", "filesystem", "unordered_map", "unordered_set",
+ONLY_IN_APP = {"thread", "random", "fstream", "iostream", "filesystem", "unordered_map", "unordered_set",
                "cstdio", "ctime", "mutex", "atomic", "future"}
 # Headers of libraries (a file or its first folder), and the folders that may include them.
 LIBRARIES = {
@@ -92,6 +92,7 @@ INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]')
 DIFFERS_BY_RELEASE = re.compile(r"(?:\.|->)(AddRect|AddPolyline|PathStroke)\(")
 NAMESPACE = re.compile(r"^namespace (\w+)")
 COMPILER_EXTENSION = re.compile(r"\b__(builtin|int128|attribute|extension)")
+READS_CLOCK = re.compile(r"\b(system|steady|high_resolution)_clock\b") # the calendar of <chrono> is allowed everywhere
 ASKS_IF_IMPORTED = re.compile(r"(?:\.|->)imported\b")
 NAMES_MISTAKE = re.compile(r"\bMistake::|using enum raft::Mistake\b")
 MAY_ASK_IF_IMPORTED = ["raft/sim", "raft/check", "raft/file"]
@@ -173,6 +174,8 @@ def main(root):
                     problem = f"the namespace of this folder is {namespace_of(path)}"
                 if namespace and folder == "raft" and namespace[1] != "raftarium" and "::inline abi" not in line:
                     problem = f"write namespace {namespace[1]}::inline abi, or a user's symbols may collide with ours"
+                if READS_CLOCK.search(line) and folder != "app":
+                    problem = "only app/ may read a clock"
                 if ASKS_IF_IMPORTED.search(line) and not is_in(path, MAY_ASK_IF_IMPORTED):
                     problem = "ask sim::Capabilities what the run knows and allows"
                 if NAMES_MISTAKE.search(line) and not is_in(path, ["raft/core"]):

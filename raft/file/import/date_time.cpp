@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <chrono>
 #include <cmath>
 #include <cstddef>
 #include <cstdint>
@@ -68,18 +69,11 @@ class Scanner {
     bool failed_ = false;
 };
 
-std::int64_t days_in_month(std::int64_t year, std::int64_t month) {
-    constexpr std::array<std::int64_t, 12> kDays{31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
-    const bool is_leap_year = year % 4 == 0 && (year % 100 != 0 || year % 400 == 0);
-    return kDays.at(static_cast<std::size_t>(month - 1)) + (month == 2 && is_leap_year ? 1 : 0);
-}
-
-sim::Time start_of_day(std::int64_t year, std::int64_t month, std::int64_t day) {
-    const auto days_before = [](std::int64_t y) { return y * 365 + (y - 1) / 4 - (y - 1) / 100 + (y - 1) / 400; };
-    std::int64_t days = days_before(year) - days_before(1970) + day - 1;
-    for (std::int64_t earlier = 1; earlier < month; ++earlier)
-        days += days_in_month(year, earlier);
-    return days * 24 * 60 * 60 * sim::kSecond;
+// Returns nullopt for a date that does not exist.
+std::optional<sim::Time> start_of_day(std::int64_t year, std::int64_t month, std::int64_t day) {
+    const auto date = std::chrono::year(static_cast<int>(year)) / static_cast<int>(month) / static_cast<int>(day);
+    if (!date.ok()) return std::nullopt;
+    return std::chrono::sys_seconds(std::chrono::sys_days(date)).time_since_epoch().count() * sim::kSecond;
 }
 
 } // namespace
@@ -91,9 +85,10 @@ std::optional<DateTime> read_date_time(std::string_view text) {
     if (scanner.failed()) return std::nullopt;
     const std::int64_t month = scanner.number(2, 1, 12);
     scanner.expect("-/");
-    const std::int64_t day = scanner.number(2, 1, days_in_month(year, month));
+    const auto midnight = start_of_day(year, month, scanner.number(2, 1, 31));
+    if (!midnight) return std::nullopt;
     scanner.expect("Tt ");
-    const sim::Time local = start_of_day(year, month, day) + scanner.time_of_day();
+    const sim::Time local = *midnight + scanner.time_of_day();
     const sim::Time offset = scanner.zone_offset();
     return scanner.result(local - offset, offset);
 }
@@ -107,9 +102,10 @@ std::optional<DateTime> read_syslog_time(std::string_view text) {
     const std::int64_t month = found - kMonths.begin() + 1;
     Scanner scanner(text.substr(4));
     const int digits = scanner.accept(" ") ? 1 : 2;
-    const std::int64_t day = scanner.number(digits, 1, days_in_month(kLeapYear, month));
+    const auto midnight = start_of_day(kLeapYear, month, scanner.number(digits, 1, 31));
+    if (!midnight) return std::nullopt;
     scanner.expect(" ");
-    const sim::Time time = start_of_day(kLeapYear, month, day) + scanner.time_of_day();
+    const sim::Time time = *midnight + scanner.time_of_day();
     return scanner.result(time);
 }
 
