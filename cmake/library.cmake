@@ -60,6 +60,20 @@ else()
   target_include_directories(raftarium_raft SYSTEM PUBLIC $<BUILD_INTERFACE:${raftarium_json_SOURCE_DIR}/include>)
 endif()
 
+# Only one source includes utfcpp, so an installed library does not need it.
+find_path(RAFTARIUM_UTFCPP_DIR utf8/unchecked.h PATH_SUFFIXES utf8cpp DOC "The folder that holds utf8.h of utfcpp")
+if(RAFTARIUM_UTFCPP_DIR)
+  target_include_directories(raftarium_raft SYSTEM PRIVATE ${RAFTARIUM_UTFCPP_DIR})
+else()
+  message(STATUS "Raftarium: utfcpp is not installed; fetching it")
+  include(FetchContent)
+  FetchContent_Declare(raftarium_utfcpp SOURCE_SUBDIR source
+    URL https://github.com/nemtrif/utfcpp/archive/refs/tags/v4.0.5.tar.gz
+    URL_HASH SHA256=ffc668a310e77607d393f3c18b32715f223da1eac4c4d6e0579a11df8e6b59cf)
+  FetchContent_MakeAvailable(raftarium_utfcpp)
+  target_include_directories(raftarium_raft SYSTEM PRIVATE ${raftarium_utfcpp_SOURCE_DIR}/source)
+endif()
+
 if(NOT PROJECT_IS_TOP_LEVEL)
   return()
 endif()

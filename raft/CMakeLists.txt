@@ -4,7 +4,7 @@ foreach(folder core step_check sim check history why file lesson lab explore pra
 endforeach()
 file(GLOB file_text RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS file/text/*.cpp)
 
-raftarium_library(raft_core SOURCES ${core})
+raftarium_library(raft_core SOURCES ${core} LINKS utfcpp)
 raftarium_library(raft_step_check SOURCES ${step_check} LINKS raft_core)
 raftarium_library(raft_sim SOURCES ${sim} LINKS raft_step_check)
 raftarium_library(raft_check SOURCES ${check} LINKS raft_sim)

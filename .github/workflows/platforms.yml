@@ -42,7 +42,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - run: >
-          brew install cmake ninja python glfw nlohmann-json cli11 fmt libpng font-inter font-noto-sans-cjk font-dejavu
+          brew install cmake ninja python glfw nlohmann-json cli11 fmt utf8cpp libpng font-inter font-noto-sans-cjk font-dejavu
           googletest ffmpeg bash coreutils gnu-sed
       - run: python3 -m venv .cache/venv && .cache/venv/bin/pip install fonttools glad2 jsonschema
       - run: cmake -B build -G Ninja

@@ -2,7 +2,7 @@
 //
 // This header needs C++17, and declares nothing outside the namespace raftarium. Its functions read no files, keep no
 // state, and may run on several threads at once. They report bad input in their results, and throw only if memory runs
-// out. Input is UTF-8 or UTF-16, and output is UTF-8. docs/library.md is the manual.
+// out. Input is UTF-8, or UTF-16 with a byte-order mark, and output is UTF-8. docs/library.md is the manual.
 #pragma once
 
 #include <cstdint>

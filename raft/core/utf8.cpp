@@ -1,53 +1,41 @@
 #include "raft/core/utf8.h"
 
+#include <utf8/unchecked.h>
+
+#include <algorithm>
+#include <iterator>
+
 namespace raft::inline abi {
-namespace {
-
-// Returns the length in bytes of a character that begins with this byte, or 0 if it is not a valid first byte.
-std::size_t length_of(unsigned char first) {
-    if (first < 0x80U) return 1;
-    if (first < 0xC2U) return 0;
-    if (first < 0xE0U) return 2;
-    if (first < 0xF0U) return 3;
-    return first < 0xF5U ? 4 : 0;
-}
-
-} // namespace
 
 Character first_character(std::string_view text) {
+    constexpr std::size_t kMaxBytes = 4;
     if (text.empty()) return {};
-    const auto first = static_cast<unsigned char>(text.front());
-    const std::size_t length = length_of(first);
-    if (length == 1) return {first, 1};
-    if (length == 0 || length > text.size()) return {kReplacementCharacter, 1};
-    char32_t code = first & (0xFFU >> (length + 1));
-    for (std::size_t i = 1; i < length; ++i) {
-        const auto next = static_cast<unsigned char>(text[i]);
-        if ((next & 0xC0U) != 0x80U) return {kReplacementCharacter, 1};
-        code = (code << 6U) | (next & 0x3FU);
-    }
-    return {code, length};
+    if (const auto first = static_cast<unsigned char>(text.front()); first < 0x80U) return {first, 1};
+    if (valid_utf8_length(text.substr(0, kMaxBytes)) == 0) return {kReplacementCharacter, 1};
+    const char* end = text.data();
+    const char32_t code = utf8::unchecked::next(end);
+    return {code, static_cast<std::size_t>(end - text.data())};
 }
 
 void append_character(std::string& text, char32_t code) {
-    const auto append_continuation = [&](unsigned shift) {
-        text += static_cast<char>(0x80U | ((code >> shift) & 0x3FU));
-    };
-    if (code < 0x80U) {
-        text += static_cast<char>(code);
-    } else if (code < 0x800U) {
-        text += static_cast<char>(0xC0U | (code >> 6U));
-        append_continuation(0);
-    } else if (code < 0x10000U) {
-        text += static_cast<char>(0xE0U | (code >> 12U));
-        append_continuation(6);
-        append_continuation(0);
-    } else {
-        text += static_cast<char>(0xF0U | (code >> 18U));
-        append_continuation(12);
-        append_continuation(6);
-        append_continuation(0);
-    }
+    utf8::unchecked::append(code, std::back_inserter(text));
+}
+
+std::size_t valid_utf8_length(std::string_view bytes) {
+    return static_cast<std::size_t>(utf8::find_invalid(bytes.begin(), bytes.end()) - bytes.begin());
+}
+
+// The conversion that does not throw does not check either. But only valid text survives the way there and back.
+std::variant<std::string, std::size_t> utf8_of(std::u16string units) {
+    units += u' '; // utfcpp reads the unit after a leading surrogate, even at the end
+    std::string text;
+    utf8::unchecked::utf16to8(units.begin(), units.end(), std::back_inserter(text));
+    text.resize(valid_utf8_length(text));
+    std::u16string restored;
+    utf8::unchecked::utf8to16(text.begin(), text.end(), std::back_inserter(restored));
+    if (restored != units) return static_cast<std::size_t>(std::ranges::mismatch(units, restored).in1 - units.begin());
+    text.pop_back();
+    return text;
 }
 
 } // namespace raft::inline abi

@@ -78,6 +78,7 @@ LIBRARIES = {
     "glad": ["app/platform"],
     "png.h": ["render/paint"],
     "stb": ["render/paint"],
+    "utf8": ["raft/core"],
     "minizip": ["app/system"],
     "zlib.h": ["app/system"],
     "emscripten.h": ["app/platform/web"],

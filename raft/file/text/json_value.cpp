@@ -300,7 +300,8 @@ struct DescribeValue {
 std::variant<JsonValue, Problem> parse_json(std::string_view text, TextPosition begin) {
     // The parser would treat a NUL as the end of the text and ignore the rest.
     if (const std::size_t nul = text.find('\0'); nul != std::string_view::npos) {
-        return Problem{line_and_column(text, begin, nul), "a NUL byte, expected text"};
+        return Problem{line_and_column(text, begin, nul),
+                       "a NUL byte, expected text in UTF-8, or in UTF-16 with a byte-order mark"};
     }
     // Versions of the parser differ in their message for empty input.
     if (text.empty()) return Problem{line_and_column(text, begin, 0), "the file is empty, expected valid JSON"};

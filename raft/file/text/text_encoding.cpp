@@ -5,7 +5,6 @@
 #include <charconv>
 #include <cstdint>
 #include <cstdlib>
-#include <cstring>
 #include <optional>
 #include <string_view>
 
@@ -286,75 +285,9 @@ std::string likely_encodings(std::string_view bytes) {
 
 // --- Decoding ---
 
-enum class ByteOrder : std::uint8_t { LittleEndian, BigEndian };
-
-constexpr std::string_view kUtf8Bom = "\xEF\xBB\xBF";
-constexpr std::size_t kUnitSize = 2; // bytes per UTF-16 code unit
-
-// Detects UTF-16 by its byte-order mark, or by the zero byte in its first character: JSON starts with an ASCII
-// character.
-std::optional<ByteOrder> utf16_order(std::string_view bytes) {
-    if (bytes.size() < kUnitSize) return std::nullopt;
-    const std::string_view first = bytes.substr(0, kUnitSize);
-    if (first == "\xFF\xFE" || (first[0] != '\0' && first[1] == '\0')) return ByteOrder::LittleEndian;
-    if (first == "\xFE\xFF" || (first[0] == '\0' && first[1] != '\0')) return ByteOrder::BigEndian;
-    return std::nullopt;
-}
-
-char32_t unit_at(std::string_view bytes, std::size_t at, ByteOrder order) {
-    const char32_t first = static_cast<unsigned char>(bytes[at]);
-    const char32_t second = static_cast<unsigned char>(bytes[at + 1]);
-    return order == ByteOrder::LittleEndian ? first | (second << 8U) : second | (first << 8U);
-}
-
-bool is_high_surrogate(char32_t unit) {
-    return unit >= 0xD800 && unit < 0xDC00;
-}
-bool is_low_surrogate(char32_t unit) {
-    return unit >= 0xDC00 && unit < 0xE000;
-}
-
-// Appends the decoded characters to `text`, stopping at the first invalid one. Returns whether all were valid.
-bool read_utf16(std::string_view bytes, ByteOrder order, std::string& text) {
-    constexpr char32_t kByteOrderMark = 0xFEFF;
-    text.reserve(bytes.size() / kUnitSize);
-    for (std::size_t at = 0; at + 1 < bytes.size(); at += kUnitSize) {
-        char32_t code = unit_at(bytes, at, order);
-        if (at == 0 && code == kByteOrderMark) continue;
-        if (is_high_surrogate(code) && at + kUnitSize + 1 < bytes.size()) {
-            const char32_t low = unit_at(bytes, at + kUnitSize, order);
-            if (!is_low_surrogate(low)) return false;
-            code = 0x10000 + ((code - 0xD800) << 10U) + (low - 0xDC00);
-            at += kUnitSize;
-        } else if (is_high_surrogate(code) || is_low_surrogate(code)) {
-            return false;
-        }
-        raft::append_character(text, code);
-    }
-    return bytes.size() % kUnitSize == 0;
-}
-
-// Returns the offset of the first byte that is not valid UTF-8, or the size of the text. Skips ASCII eight bytes at a
-// time.
-std::size_t first_invalid_byte(std::string_view text) {
-    constexpr std::uint64_t kNotAscii = 0x8080808080808080; // the high bit of each byte
-    std::size_t at = 0;
-    while (at < text.size()) {
-        std::uint64_t chunk = 0;
-        if (at + sizeof chunk <= text.size()) {
-            std::memcpy(&chunk, text.data() + at, sizeof chunk);
-            if ((chunk & kNotAscii) == 0) {
-                at += sizeof chunk;
-                continue;
-            }
-        }
-        const raft::Character next = raft::first_character(text.substr(at));
-        // A replacement character that really is in the text has three bytes.
-        if (next.code == raft::kReplacementCharacter && next.bytes == 1) return at;
-        at += next.bytes;
-    }
-    return at;
-}
+constexpr std::string_view kUtf8Mark = "\xEF\xBB\xBF";
+constexpr std::string_view kLittleEndianMark = "\xFF\xFE";
+constexpr std::string_view kBigEndianMark = "\xFE\xFF";
 
 // Replaces each lone CR with LF. CRLF stays, so no offset changes.
 void normalize_line_endings(std::string& text) {
@@ -367,6 +300,23 @@ std::string location_at_end_of(std::string_view before) {
     return "line " + std::to_string(1 + std::ranges::count(before, '\n'));
 }
 
+// `bytes` begins with the byte-order mark.
+std::variant<std::string, Problem> decode_utf16(std::string_view bytes) {
+    const std::size_t high = bytes.starts_with(kBigEndianMark) ? 0 : 1;
+    std::u16string units;
+    const auto byte = [&](std::size_t at) { return unsigned{static_cast<unsigned char>(bytes[at])}; };
+    for (std::size_t at = 2; at + 1 < bytes.size(); at += 2)
+        units += static_cast<char16_t>(byte(at + high) << 8U | byte(at + 1 - high));
+    auto text = raft::utf8_of(units);
+    if (const auto* invalid_at = std::get_if<std::size_t>(&text)) {
+        units.resize(*invalid_at);
+    } else if (bytes.size() % 2 == 0) {
+        return std::get<std::string>(std::move(text));
+    }
+    return Problem{"line " + std::to_string(1 + std::ranges::count(units, u'\n')),
+                   "an incomplete UTF-16 character, expected the whole file in UTF-16 or UTF-8"};
+}
+
 Problem encoding_problem(std::string_view text, std::size_t invalid_at) {
     const std::string likely = guess_encodings(text);
     return {location_at_end_of(text.substr(0, invalid_at)),
@@ -377,17 +327,14 @@ Problem encoding_problem(std::string_view text, std::size_t invalid_at) {
 } // namespace
 
 std::variant<std::string, Problem> decode_unicode(std::string bytes) {
-    if (const auto order = utf16_order(bytes)) {
-        std::string text;
-        if (!read_utf16(bytes, *order, text)) {
-            return Problem{location_at_end_of(text),
-                           "an incomplete UTF-16 character, expected the whole file in UTF-16 or UTF-8"};
-        }
-        bytes = std::move(text);
-    } else if (bytes.starts_with(kUtf8Bom)) {
-        bytes.erase(0, kUtf8Bom.size());
+    if (bytes.starts_with(kLittleEndianMark) || bytes.starts_with(kBigEndianMark)) {
+        auto text = decode_utf16(bytes);
+        if (std::holds_alternative<Problem>(text)) return text;
+        bytes = std::get<std::string>(std::move(text));
+    } else if (bytes.starts_with(kUtf8Mark)) {
+        bytes.erase(0, kUtf8Mark.size());
     }
-    const std::size_t invalid_at = first_invalid_byte(bytes);
+    const std::size_t invalid_at = raft::valid_utf8_length(bytes);
     normalize_line_endings(bytes);
     if (invalid_at < bytes.size()) return encoding_problem(bytes, invalid_at);
     return bytes;
@@ -402,7 +349,7 @@ std::variant<std::string, Problem> decode_text(std::string bytes) {
 std::string guess_encodings(std::string_view bytes) {
     // A few lines are enough.
     constexpr std::size_t kSampleSize = 4096;
-    const std::size_t line_break = bytes.rfind('\n', first_invalid_byte(bytes));
+    const std::size_t line_break = bytes.rfind('\n', raft::valid_utf8_length(bytes));
     const std::size_t first_invalid_line = line_break == std::string_view::npos ? 0 : line_break + 1;
     return likely_encodings(bytes.substr(first_invalid_line, kSampleSize));
 }

@@ -225,7 +225,7 @@ TEST(ScenarioProblem, unrecognized_file_gets_a_hint_about_supported_formats) {
 
 TEST(ScenarioProblem, is_a_single_short_line_for_any_file) {
     const Problem problem = problem_of(scenario_with("\"a\\nb\\u001b[31m\\u2028" + std::string(500, 'x') + "\": 1"));
-    EXPECT_EQ(problem.location.substr(0, 12), "a?b?[31m???x");
+    EXPECT_EQ(problem.location.substr(0, 12), "a?b?[31m?xxx");
     EXPECT_LT(problem.location.size(), 80U);
 }
 

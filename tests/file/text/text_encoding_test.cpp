@@ -14,13 +14,12 @@ std::string decoded(const std::string& bytes) {
     return std::get<std::string>(text);
 }
 
-TEST(DecodeText, handles_utf8_and_utf16_with_or_without_a_byte_order_mark) {
+TEST(DecodeText, reads_utf8_and_utf16_with_its_byte_order_mark) {
     constexpr const char* kText = "{\"\u00E9\U0001F600\"}\n";
     EXPECT_EQ(decoded(kText), kText);
     EXPECT_EQ(decoded("\xEF\xBB\xBF"s + kText), kText);
     EXPECT_EQ(decoded("\xFF\xFE{\0\"\0\xE9\0\x3D\xD8\x00\xDE\"\0}\0\n\0"s), kText) << "UTF-16, little-endian";
     EXPECT_EQ(decoded("\xFE\xFF\0{\0\"\0\xE9\xD8\x3D\xDE\x00\0\"\0}\0\n"s), kText) << "UTF-16, big-endian";
-    EXPECT_EQ(decoded("{\0}\0"s), "{}") << "UTF-16 without its mark";
 }
 
 TEST(DecodeText, replaces_lone_carriage_returns_with_newlines) {
@@ -31,6 +30,9 @@ TEST(DecodeText, replaces_lone_carriage_returns_with_newlines) {
 TEST(DecodeText, rejects_a_truncated_utf16_character) {
     EXPECT_EQ(decoded("\xFF\xFE{\0\n\0{"s).substr(0, 21), "line 2: an incomplete");
     EXPECT_EQ(decoded("\xFF\xFE{\0\x3D\xD8"s).substr(0, 21), "line 1: an incomplete");
+    EXPECT_EQ(decoded("\xFF\xFE\n\0\x3D\xD8}\0\n\0"s).substr(0, 21), "line 2: an incomplete")
+        << "no trailing surrogate";
+    EXPECT_EQ(decoded("\xFF\xFE\n\0\x00\xDE}\0\n\0"s).substr(0, 21), "line 2: an incomplete") << "no leading surrogate";
 }
 
 TEST(DecodeText, strips_prose_around_fenced_json) {
