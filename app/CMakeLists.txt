@@ -44,9 +44,11 @@ elseif(NOT EMSCRIPTEN) # the browser has its own code pages: platform/web/script
 endif()
 list(APPEND RAFTARIUM_PRECOMPILED_HEADERS <filesystem> <raft/history/run.h> <render/scene/view.h>)
 raftarium_library(app_model SOURCES ${model}
-  LINKS app_os render_scene raft_practice raft_lab raft_raftarium minizip nlohmann_json::nlohmann_json ${RAFTARIUM_FMT_TARGET}
+  LINKS app_os render_scene raft_practice raft_lab raft_raftarium libyaml minizip pugixml nlohmann_json::nlohmann_json
+    ${RAFTARIUM_FMT_TARGET}
   FAST framework/text/languages.cpp framework/course.cpp # every start reads all texts and the course
     framework/find/vocabulary.cpp framework/find/search_index.cpp # Find reads all lessons at a key press
+    homework/gradescope.cpp system/office_xml.cpp # a file of many megabytes is read in one frame
     # These read all events of a moment, and a resumed node may have 100,000.
     play/panel_data/event_stories.cpp play/text/action_caption.cpp play/text/event_list_text.cpp play/text/stop_caption.cpp)
 raftarium_library(app_ui SOURCES ${ui} LINKS app_model render_paint)

@@ -7,7 +7,8 @@ set(icon ${files}/raftarium.svg)
 set(manual ${files}/raftarium.1)
 
 include(${PROJECT_SOURCE_DIR}/third_party/licences.cmake)
-raftarium_licences(${files}/licences.txt "Dear ImGui" nlohmann-json utfcpp CLI11 fmt glad minizip Inter Noto DejaVu)
+raftarium_licences(${files}/licences.txt "Dear ImGui" nlohmann-json utfcpp CLI11 fmt glad minizip pugixml libyaml
+  Inter Noto DejaVu)
 
 add_custom_command(
   OUTPUT ${icon} ${manual}

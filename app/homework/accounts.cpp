@@ -5,7 +5,6 @@
 
 #include "app/homework/assignment/student_names.h"
 #include "raft/core/join.h"
-#include "raft/file/text/field.h"
 #include "raft/file/text/typed_text.h"
 
 namespace app {
@@ -194,86 +193,7 @@ ColumnKind column_kind(std::string_view header) {
     return ColumnKind::Other;
 }
 
-// --- Gradescope ---
-
-constexpr std::size_t kMaxGroupMembers = 50;
-constexpr std::size_t kMaxSubmitterFieldBytes = 300;
-
-// Removes the quotes from a value. Double quotes work as in JSON; within single quotes, '' stands for one.
-std::string yaml_scalar(std::string_view text) {
-    std::string value = file::normalize_text(text);
-    if (value.starts_with('"')) {
-        const auto parsed = file::parse_json(value);
-        const auto* json = std::get_if<file::JsonValue>(&parsed);
-        if (const auto* unquoted = json == nullptr ? nullptr : std::get_if<std::string>(&json->value)) return *unquoted;
-    }
-    if (value.size() < 2 || !value.starts_with('\'')) return value;
-    value = value.substr(1, value.size() - 2);
-    for (std::size_t at = value.find("''"); at != std::string::npos; at = value.find("''", at + 1))
-        value.erase(at, 1);
-    return value;
-}
-
-void set_field(Account& account, std::string_view key, const std::string& value) {
-    if (value.size() > kMaxSubmitterFieldBytes) return;
-    if (key == "name") account.name = value;
-    if (key == "sid") account.number = value;
-    if (key == "email") account.email = value;
-}
-
-// Ruby writes the file with a fixed indentation. Earlier submissions, which list submitters too, are indented deeper.
-//
-//   submission_123:
-//     :submitters:
-//     - :name: Ada Lovelace
-//       :sid: '1815'
-std::optional<Submitters> read_export_metadata(std::string_view yaml, std::size_t max_submitters) {
-    constexpr std::size_t kMaxLineBytes = 3 * kMaxSubmitterFieldBytes; // allows for escapes
-    std::size_t count = 0;
-    Submitters submitters;
-    std::string folder;
-    bool is_in_list = false;
-    while (!yaml.empty()) {
-        const std::size_t length = std::min(yaml.find('\n'), yaml.size());
-        const std::string_view line = yaml.substr(0, std::min(length, kMaxLineBytes));
-        yaml.remove_prefix(std::min(length + 1, yaml.size()));
-        const std::vector<std::string_view> parts = file::split_at(line, ':');
-        if (parts.size() < 2) continue;
-        if (!line.starts_with(' ')) folder = parts[0];
-        const std::string_view indentation = parts[0];
-        const std::string_view key = parts[1];
-        if (indentation == "  ") is_in_list = key == "submitters";
-        if (!is_in_list || parts.size() < 3) continue;
-        if (indentation == "  - ") {
-            if (++count > max_submitters) return std::nullopt;
-            submitters[folder].emplace_back();
-        }
-        const std::string_view value = line.substr(indentation.size() + key.size() + 2); // after both colons
-        if (submitters.contains(folder)) set_field(submitters[folder].back(), key, yaml_scalar(value));
-    }
-    return submitters;
-}
-
-// An autograder gets a single submission, in a folder named "submission".
-std::optional<Submitters> read_autograder_metadata(std::string_view json, std::size_t max_submitters) {
-    const auto parsed = file::parse_json(json);
-    if (const auto* problem = std::get_if<file::Problem>(&parsed)) {
-        const bool exceeds_limit = problem->message.starts_with("too "); // deeply nested, many keys or many values
-        return exceeds_limit ? std::nullopt : std::optional(Submitters());
-    }
-    file::FirstProblem ignored; // a value that is missing or of another type is read as empty
-    const file::Field users = file::Fields(file::Field(&std::get<file::JsonValue>(parsed), "", ignored))["users"];
-    const std::size_t count = users.list("a list").size();
-    if (count > max_submitters) return std::nullopt;
-    Submitters submitters;
-    for (std::size_t i = 0; i < count; ++i) {
-        const file::Fields user(users.element(i));
-        Account& account = submitters["submission"].emplace_back();
-        for (const std::string_view key : {"name", "sid", "email"})
-            set_field(account, key, user[key].text("a text"));
-    }
-    return submitters;
-}
+// --- Groups ---
 
 // Limits the copies that repeating a group's rows for each of its members makes.
 class GroupCopies {
@@ -318,24 +238,6 @@ std::string moodle_name_key(std::string_view name) {
 
 bool is_moodle_upload(std::string_view entry_name) {
     return submission_path(entry_name).find("_assignsubmission_file") != std::string_view::npos;
-}
-
-std::optional<Submitters> read_gradescope_metadata(std::string_view text, std::size_t max_submitters) {
-    if (text.starts_with(kByteOrderMark)) text.remove_prefix(kByteOrderMark.size());
-    const std::size_t first = text.find_first_not_of(" \t\r\n");
-    const bool is_json = first != std::string_view::npos && text[first] == '{';
-    std::optional<Submitters> submitters =
-        is_json ? read_autograder_metadata(text, max_submitters) : read_export_metadata(text, max_submitters);
-    if (!submitters) return std::nullopt;
-    for (auto& [folder, accounts] : *submitters) {
-        if (accounts.size() > kMaxGroupMembers) return std::nullopt;
-        for (Account& account : accounts) {
-            account.platform = "gradescope";
-            account.id = account.number.empty() ? account.email : account.number;
-            if (account.id.empty()) account.id = folder + ' ' + account.name;
-        }
-    }
-    return submitters;
 }
 
 std::vector<ColumnKind> column_kinds(const Sheet::Record& header) {

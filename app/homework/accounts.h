@@ -18,11 +18,6 @@ struct ListedStudent {
 // Maps the path of a folder to the students who have submitted it.
 using Submitters = std::map<std::string, std::vector<Account>, std::less<>>;
 
-// Reads submission_metadata.yml of an export, or submission_metadata.json of an autograder. The keys are the names of
-// the folders beside that file. Returns nullopt if it has too many submitters, or exceeds the limits of
-// file::parse_json.
-std::optional<Submitters> read_gradescope_metadata(std::string_view text, std::size_t max_submitters);
-
 // Returns the start of the path, up to the file or folder that a platform has named for one submission. It is empty if
 // the path alone does not show that.
 std::string_view submission_path(std::string_view path);

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "app/homework/gradescope.h"
 #include "app/system/file_system.h"
+#include "app/system/office_xml.h"
 #include "raft/core/join.h"
 #include "raft/file/text/text_encoding.h"
 #include "raft/file/text/typed_text.h"
@@ -37,24 +39,6 @@ const ZipReader::Entry* document_body(const ZipReader& archive) {
     if (find_entry(archive, "mimetype") != nullptr) return find_entry(archive, "content.xml");
     const ZipReader::Entry* body = find_entry(archive, "word/document.xml");
     return body != nullptr ? body : find_entry(archive, "word/document2.xml"); // Word for the web
-}
-
-// Removes the contents of all elements of this name. They must not nest in themselves.
-std::string with_emptied_elements(std::string_view xml, const std::string& name) {
-    const std::string opening = '<' + name;
-    const std::string closing = "</" + name + '>';
-    std::string kept;
-    for (std::size_t begin = xml.find(opening); begin != std::string_view::npos; begin = xml.find(opening)) {
-        const std::size_t end = xml.find('>', begin);
-        if (end == std::string_view::npos) break;
-        const std::string_view tag = xml.substr(begin, end + 1 - begin);
-        const bool is_whole_name = tag.find_first_of("> \t\r\n") == opening.size();
-        kept += xml.substr(0, end + 1);
-        xml.remove_prefix(end + 1);
-        if (is_whole_name && !tag.ends_with("/>")) xml.remove_prefix(std::min(xml.find(closing), xml.size()));
-    }
-    kept += xml;
-    return kept;
 }
 
 ReadingCost cost_of_hand_ins(std::string_view text) {
@@ -283,12 +267,11 @@ void DownloadReader::read_document(const Item& item, ZipReader& archive, const Z
     if (!charge(item, {.text_bytes = body.size})) return;
     std::optional<std::string> xml = unpack(item, archive, body);
     if (!xml) return;
+    const std::optional<DocumentText> document = read_document_text(std::move(*xml));
+    if (!document) return report(item, HandInStatus::Unreadable);
     // Read as a text, an OpenDocument spreadsheet would lose the responses without a hand-in.
-    if (xml->find("<office:spreadsheet") != std::string::npos) return report(item, HandInStatus::Archive);
-    // While changes are tracked, a document keeps the text that its author has deleted or moved away.
-    for (const char* deleted : {"w:del", "w:moveFrom", "text:deletion"})
-        xml = with_emptied_elements(*xml, deleted);
-    read_text(item, *xml);
+    if (document->is_spreadsheet) return report(item, HandInStatus::Archive);
+    read_text(item, document->text);
 }
 
 void DownloadReader::queue_entries(const Item& item, const ZipReader& archive) {
@@ -310,15 +293,20 @@ void DownloadReader::read_workbook(const Item& item, ZipReader& archive) {
     const ZipReader::Entry* shared = find_entry(archive, "xl/sharedStrings.xml");
     if (shared != nullptr && !charge(item, {.text_bytes = shared->size})) return;
     const auto strings = read_shared_strings(shared == nullptr ? "" : unpack(item, archive, *shared).value_or(""));
-    if (!strings) return refuse(item);
+    if (!strings) return report(item, HandInStatus::Unreadable);
+    if (strings->size() > kMaxSheetCells) return refuse(item);
     // Searching takes much longer than expanding, so it begins only when all sheets are known to fit the budget.
     std::vector<Sheet> sheets;
     for (const ZipReader::Entry& entry : archive.entries()) {
         if (!entry.name.starts_with("xl/worksheets/") || !entry.name.ends_with(".xml")) continue;
         if (!charge(item, {.text_bytes = entry.size})) return;
-        sheets.push_back(
-            read_xlsx_sheet(unpack(item, archive, entry).value_or(""), *strings, max_sheet_size(*item.budget)));
-        if (!charge_sheet(item, sheets.back())) return;
+        auto sheet = read_xlsx_sheet(unpack(item, archive, entry).value_or(""), *strings, max_sheet_size(*item.budget));
+        if (!sheet) {
+            report(item, HandInStatus::Unreadable);
+            continue;
+        }
+        if (!charge_sheet(item, *sheet)) return;
+        sheets.push_back(std::move(*sheet));
     }
     for (const Sheet& sheet : sheets)
         read_sheet(item, sheet);
@@ -357,20 +345,21 @@ void DownloadReader::read_text(const Item& item, std::string_view text) {
 
 // Returns whether the text has been dealt with: as Gradescope's list of who has submitted each folder, or as too large.
 bool DownloadReader::read_metadata(const Item& item, std::string_view text) {
-    const std::optional<Submitters> found =
+    const auto [found, outcome] =
         read_gradescope_metadata(text, static_cast<std::size_t>(item.budget->available().rows));
-    if (!found) {
+    if (outcome == GradescopeMetadata::Outcome::TooLarge) {
         refuse(item);
         return true;
     }
-    for (const auto& [name, accounts] : *found) {
+    if (outcome == GradescopeMetadata::Outcome::Malformed && !found.empty()) report(item, HandInStatus::Unreadable);
+    for (const auto& [name, accounts] : found) {
         if (!charge(item, {.rows = accounts.size()})) break;
         const Item folder{item.file.substr(0, item.file.rfind('/') + 1) + name,
                           item.path.substr(0, item.path.rfind('/') + 1) + name};
         download_.submitters[folder.path] = accounts;
         note_folder(folder);
     }
-    return !found->empty();
+    return !found.empty();
 }
 
 // Adds the rows for these records of a table. Each record is one student's, so one that holds too much does not keep

@@ -1,4 +1,4 @@
-// Tables as spreadsheets and forms save them: CSV, and the sheets of an .xlsx file.
+// Tables as spreadsheets and forms save them, and their CSV. office_xml.h reads the sheets of an .xlsx file.
 #pragma once
 
 #include <optional>
@@ -29,15 +29,14 @@ struct Sheet {
     bool has_byte_order_mark = false;
     std::size_t size = 0;    // the bytes of its text, and a few more for each cell
     bool is_cut_off = false; // it has more than kMaxSheetCells cells, or exceeds the size that its reader was given
+
+    // These two are for readers. end_record() adds the record unless it is empty, and begins the next one in its place.
+    void end_record(Record& record);
+    void update_size(std::size_t cells, std::size_t text_bytes, std::size_t max_size);
 };
 
 // Guesses the encoding, and whether commas, semicolons or tabs separate the cells.
 Sheet read_csv(const std::string& bytes, std::size_t max_size = kMaxSheetSize);
-
-// Reads xl/sharedStrings.xml. Returns nullopt if it has more than kMaxSheetCells strings.
-std::optional<std::vector<std::string>> read_shared_strings(std::string_view xml);
-// Reads xl/worksheets/sheetN.xml.
-Sheet read_xlsx_sheet(std::string_view sheet_xml, const std::vector<std::string>& strings, std::size_t max_size);
 
 // Returns the number in the cell, if it has only digits and separators. The last point or comma is the decimal
 // separator, as in Canvas's importer.

@@ -13,7 +13,8 @@ set_target_properties(launcher PROPERTIES OUTPUT_NAME raftarium SUFFIX .com)
 
 include(${PROJECT_SOURCE_DIR}/third_party/licences.cmake)
 raftarium_licences(${CMAKE_CURRENT_BINARY_DIR}/licences.txt
-  "Dear ImGui" GLFW nlohmann-json utfcpp CLI11 fmt glad stb zlib minizip mingw-w64 libstdc++ Inter Noto DejaVu)
+  "Dear ImGui" GLFW nlohmann-json utfcpp CLI11 fmt glad stb zlib minizip pugixml libyaml
+  mingw-w64 libstdc++ Inter Noto DejaVu)
 
 install(TARGETS raftarium launcher DESTINATION .)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/assets DESTINATION .)

@@ -208,6 +208,7 @@ class Marking(unittest.TestCase):
             ("submission_metadata.json", '{"users":' + "[" * 100_000 + "]" * 100_000 + "}"),
             ("submission_metadata.json", json.dumps({"users": [{}] * 1000})),
             ("submission_metadata.yml", submitters(1000)),
+            ("submission_metadata.yml", "[" * 100_000),
             ("markers.txt", MARKER * 1000),
             ("markers.csv", f"{MARKER}\n" * 1000),
             ("markers.docx", packed({"word/document.xml": MARKER * 1000})),
@@ -263,6 +264,24 @@ class Marking(unittest.TestCase):
                                  f'<w:moveFrom w:id="4"><w:t>{LINE[4]}</w:t></w:moveFrom>'}),
                "b.odt": packed({"mimetype": "", "content.xml": f"<text:deletion>{LINE[5]}</text:deletion>{LINE[2]}"})})
         self.assertEqual(self.rows("student total", "."), [("Student 1", 8), ("Student 2", 8)])
+
+    def test_a_workbook_keeps_cdata_and_drops_phonetic_hints(self):
+        names = ['<t>山田 太郎</t><rPh sb="0" eb="2"><t>ヤマダ</t></rPh>', "<t><![CDATA[Ann <Lee>]]></t>",
+                 '<r><t>Bo</t></r><r><t xml:space="preserve"> </t></r><r><t>O&apos;Neil</t></r>']
+        rows = [shared(0), *(f"<c t='inlineStr'><is>{name}</is></c>{shared(n)}" for n, name in enumerate(names, 1))]
+        write({"form.xlsx": workbook(["Name", LINE[1], LINE[2], LINE[3]], rows)})
+        self.assertEqual(sorted(self.rows("line name total", "form.xlsx")),
+                         [(2, "山田 太郎", 8), (3, "Ann <Lee>", 8), (4, "Bo O'Neil", 8)])
+
+    def test_odd_xml_is_neither_expanded_nor_fatal(self):
+        documents = {"cut": f"<w:p><w:t>{LINE[1]}", "deep": "<a>" * 500_000 + LINE[2] + "</a>" * 500_000,
+                     "entity": f'<!DOCTYPE a [<!ENTITY line "{LINE[3]}">]><a>&line;</a>',
+                     "hyphens": "<w:t>" + LINE[4].replace("-", "</w:t><w:noBreakHyphen/><w:t>") + "</w:t>"}
+        write({f"{name}.docx": packed({"word/document.xml": xml}) for name, xml in documents.items()})
+        write({"cut.xlsx": workbook([LINE[1]], ["<c>"])})
+        self.assertEqual(sorted(self.rows("status file", *os.listdir())), [
+            ("marked", "deep.docx"), ("marked", "hyphens.docx"), ("no_answers", "entity.docx"),
+            ("unreadable", "cut.docx"), ("unreadable", "cut.xlsx")])
 
     def test_student_numbers_that_a_workbook_stores_as_floating_point_match_the_gradebook(self):
         rows = [shared(0), "<c><v>2.0261234E7</v></c>" + shared(1), '<c t="n"><v>654321.0</v></c>' + shared(2),
@@ -507,6 +526,14 @@ class Marking(unittest.TestCase):
         write({"export.zip": packed({"e/submission_71/a.txt": LINE[1], "e/submission_metadata.yml": metadata})})
         self.assertEqual(self.rows("student id total flags", "export.zip"), [
             ("Student 1", "001", 8, None), ("Student 2", "002", 8, None), ("Student 3", "s3@example.org", None, None)])
+
+    def test_gradescopes_metadata_may_use_any_syntax_of_yaml_and_its_damage_is_reported(self):
+        metadata = ('a:\n    :submitters: [{":name": "Jos\\xE9", ":sid": 1}]\n'
+                    "b:\n  :submitters:\n  - :name: Maria\n      Garcia\n    :sid: &id '2'\n    :email: *id\n")
+        write({"a/a.txt": LINE[1], "b/a.txt": LINE[2], "submission_metadata.yml": metadata})
+        self.assertEqual(self.rows("name id", "."), [("José", "1"), ("Maria Garcia", "2")])
+        write({"submission_metadata.yml": metadata + "c: 'cut off"})
+        self.assertEqual(self.rows("id status", "."), [("1", "marked"), ("2", "marked"), (None, "unreadable")])
 
     def test_gradescopes_results_hide_the_points_until_they_are_published(self):
         write({"submission/a.txt": LINE[1], "b.txt": LINE[2],

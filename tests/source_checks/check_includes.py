@@ -80,6 +80,8 @@ LIBRARIES = {
     "stb": ["render/paint"],
     "utf8": ["raft/core"],
     "minizip": ["app/system"],
+    "pugixml.hpp": ["app/system"],
+    "yaml.h": ["app/homework"],
     "zlib.h": ["app/system"],
     "emscripten.h": ["app/platform/web"],
     "emscripten": ["app/platform/web"],

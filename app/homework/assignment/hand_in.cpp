@@ -1,14 +1,16 @@
 #include "app/homework/assignment/hand_in.h"
 
 #include <algorithm>
+#include <array>
+#include <charconv>
 #include <nlohmann/json.hpp>
 
-#include "app/system/text_hash.h"
 #include "app/homework/assignment/student_names.h"
+#include "app/system/text_hash.h"
+#include "raft/core/utf8.h"
 #include "raft/file/text/base64.h"
 #include "raft/file/text/field.h"
 #include "raft/file/text/json_writer.h"
-#include "raft/file/text/text_encoding.h"
 #include "raft/file/text/typed_text.h"
 
 namespace app {
@@ -36,6 +38,27 @@ void append_cleaned(std::string& text, char32_t code) {
     if (code == U'—') text += "--"; // undoes autocorrection
 }
 
+// Decodes the HTML entity at the start of the text; `bytes` is 0 if there is none. An unknown name is a space.
+raft::Character first_entity(std::string_view text) {
+    constexpr std::size_t kMaxLength = 10;
+    constexpr auto kNames = std::to_array<std::pair<std::string_view, char32_t>>(
+        {{"amp", '&'}, {"lt", '<'}, {"gt", '>'}, {"quot", '"'}, {"apos", '\''}, {"ndash", U'–'}, {"mdash", U'—'}});
+    if (!text.starts_with('&')) return {};
+    const std::size_t end = text.substr(0, kMaxLength).find(';');
+    if (end == std::string_view::npos) return {};
+    const std::string_view name = text.substr(1, end - 1);
+    std::uint32_t code = ' '; // for any other name, such as "nbsp"
+    if (name.starts_with("#x") || name.starts_with("#X")) {
+        std::from_chars(name.data() + 2, name.data() + name.size(), code, 16);
+    } else if (name.starts_with('#')) {
+        std::from_chars(name.data() + 1, name.data() + name.size(), code, 10);
+    }
+    for (const auto& [known, character] : kNames) {
+        if (name == known) code = character;
+    }
+    return {code, end + 1};
+}
+
 // Returns the tag, entity or escape sequence at the start of the text as the character that it stands for, or else the
 // first character.
 raft::Character next_character(std::string_view text) {
@@ -46,7 +69,7 @@ raft::Character next_character(std::string_view text) {
         if (tag.find("answers:") != std::string_view::npos) return {' ', 1}; // a hand-in in angle brackets
         return {tag == "<w:noBreakHyphen/>" ? U'-' : U' ', tag.size()};
     }
-    if (const raft::Character entity = file::first_entity(text); entity.bytes > 0) return entity;
+    if (const raft::Character entity = first_entity(text); entity.bytes > 0) return entity;
     if (text.front() == '\\' || text.front() == '%' || text.front() == '=') {
         // From JSON, RTF, URLs and quoted-printable mail.
         for (const std::string_view space :

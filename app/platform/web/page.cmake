@@ -28,7 +28,8 @@ find_program(RAFTARIUM_NODE NAMES node nodejs REQUIRED DOC "Writes pages with th
 set(faces ${PROJECT_BINARY_DIR}/third_party/fonts)
 include(${PROJECT_SOURCE_DIR}/third_party/licences.cmake)
 set(licences ${CMAKE_CURRENT_BINARY_DIR}/licences.txt)
-raftarium_licences(${licences} "Dear ImGui" nlohmann-json utfcpp fmt stb minizip qrcode-generator Emscripten Inter Noto DejaVu)
+raftarium_licences(${licences} "Dear ImGui" nlohmann-json utfcpp fmt stb minizip pugixml libyaml
+  qrcode-generator Emscripten Inter Noto DejaVu)
 add_custom_target(page ALL
   COMMAND ${RAFTARIUM_PYTHON} -B ${web}/copy_scripts.py ${page} ${scripts}
   COMMAND ${CMAKE_COMMAND} -E copy_if_different ${web}/preview.png ${licences} ${RAFTARIUM_QRCODE} ${page}

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <cstdint>
 #include <cstdlib>
 #include <optional>
@@ -352,26 +351,6 @@ std::string guess_encodings(std::string_view bytes) {
     const std::size_t line_break = bytes.rfind('\n', raft::valid_utf8_length(bytes));
     const std::size_t first_invalid_line = line_break == std::string_view::npos ? 0 : line_break + 1;
     return likely_encodings(bytes.substr(first_invalid_line, kSampleSize));
-}
-
-raft::Character first_entity(std::string_view text) {
-    constexpr std::size_t kMaxLength = 10;
-    constexpr auto kNames = std::to_array<std::pair<std::string_view, char32_t>>(
-        {{"amp", '&'}, {"lt", '<'}, {"gt", '>'}, {"quot", '"'}, {"apos", '\''}, {"ndash", U'–'}, {"mdash", U'—'}});
-    if (!text.starts_with('&')) return {};
-    const std::size_t end = text.substr(0, kMaxLength).find(';');
-    if (end == std::string_view::npos) return {};
-    const std::string_view name = text.substr(1, end - 1);
-    std::uint32_t code = ' '; // for any other name, such as "nbsp"
-    if (name.starts_with("#x") || name.starts_with("#X")) {
-        std::from_chars(name.data() + 2, name.data() + name.size(), code, 16);
-    } else if (name.starts_with('#')) {
-        std::from_chars(name.data() + 1, name.data() + name.size(), code, 10);
-    }
-    for (const auto& [known, character] : kNames) {
-        if (name == known) code = character;
-    }
-    return {code, end + 1};
 }
 
 } // namespace file::inline abi

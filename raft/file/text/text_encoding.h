@@ -5,7 +5,6 @@
 #include <string_view>
 #include <variant>
 
-#include "raft/core/utf8.h"
 #include "raft/file/text/problem.h"
 
 namespace file::inline abi {
@@ -19,8 +18,5 @@ std::variant<std::string, Problem> decode_unicode(std::string bytes);
 
 // Returns the likeliest encodings of a text that is not UTF-8, such as "GBK or EUC-KR", or an empty string.
 std::string guess_encodings(std::string_view bytes);
-
-// Decodes the XML or HTML entity at the start of the text; `bytes` is 0 if there is none. An unknown name is a space.
-raft::Character first_entity(std::string_view text);
 
 } // namespace file::inline abi

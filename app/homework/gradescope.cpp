@@ -1,0 +1,147 @@
+#include "app/homework/gradescope.h"
+
+#include <yaml.h>
+
+#include "raft/file/text/field.h"
+#include "raft/file/text/typed_text.h"
+
+namespace app {
+namespace {
+
+using MetadataOutcome = GradescopeMetadata::Outcome;
+
+constexpr std::size_t kMaxGroupMembers = 50;
+constexpr std::size_t kMaxSubmitterFieldBytes = 300;
+
+void set_field(Account& account, std::string_view key, const std::string& value) {
+    if (value.size() > kMaxSubmitterFieldBytes) return;
+    if (key == "name") account.name = value;
+    if (key == "sid") account.number = value;
+    if (key == "email") account.email = value;
+}
+
+// Follows the events of libyaml, and keeps no more than the path to the current value.
+//
+//   submission_123:
+//     :submitters:
+//     - :name: Ada Lovelace
+//       :sid: '1815'
+class ExportReader {
+  public:
+    ExportReader(std::string_view yaml, std::size_t max_submitters) : max_submitters_(max_submitters) {
+        yaml_parser_initialize(&parser_);
+        yaml_parser_set_input_string(&parser_, reinterpret_cast<const unsigned char*>(yaml.data()), yaml.size());
+    }
+    ExportReader(const ExportReader&) = delete;
+    ExportReader& operator=(const ExportReader&) = delete;
+    ~ExportReader() { yaml_parser_delete(&parser_); }
+
+    GradescopeMetadata read() {
+        constexpr std::size_t kMaxDepth = 64;
+        for (bool is_at_end = false; !is_at_end;) {
+            yaml_event_t event;
+            if (yaml_parser_parse(&parser_, &event) == 0) return {std::move(submitters_), MetadataOutcome::Malformed};
+            is_at_end = event.type == YAML_STREAM_END_EVENT;
+            handle(event);
+            yaml_event_delete(&event);
+            if (path_.size() > kMaxDepth || count_ > max_submitters_) return {.outcome = MetadataOutcome::TooLarge};
+        }
+        return {std::move(submitters_)};
+    }
+
+  private:
+    struct Collection {
+        bool is_mapping = false;
+        std::optional<std::string> key = {}; // set while its value is being read
+    };
+
+    void handle(const yaml_event_t& event) {
+        switch (event.type) {
+            case YAML_MAPPING_START_EVENT:
+            case YAML_SEQUENCE_START_EVENT:
+                path_.push_back({.is_mapping = event.type == YAML_MAPPING_START_EVENT});
+                if (is_in_submitter()) {
+                    submitters_[*path_[0].key].emplace_back();
+                    ++count_;
+                }
+                break;
+            case YAML_MAPPING_END_EVENT:
+            case YAML_SEQUENCE_END_EVENT:
+                path_.pop_back();
+                end_node({});
+                break;
+            case YAML_SCALAR_EVENT:
+                end_node({reinterpret_cast<const char*>(event.data.scalar.value), event.data.scalar.length});
+                break;
+            case YAML_ALIAS_EVENT: end_node({}); break;
+            default: break;
+        }
+    }
+
+    // Earlier submissions list their submitters too, but at a greater depth.
+    bool is_in_submitter() const {
+        return path_.size() == 4 && path_[0].key && path_[1].key == ":submitters" && !path_[2].is_mapping &&
+               path_[3].is_mapping;
+    }
+
+    // The nodes of a mapping are keys and values in turn. `text` is empty unless the node is a scalar.
+    void end_node(std::string_view text) {
+        if (path_.empty() || !path_.back().is_mapping) return;
+        std::optional<std::string>& key = path_.back().key;
+        if (!key) {
+            key = text.substr(0, kMaxSubmitterFieldBytes);
+            return;
+        }
+        if (is_in_submitter() && key->starts_with(':'))
+            set_field(submitters_[*path_[0].key].back(), key->substr(1), file::normalize_text(text));
+        key.reset();
+    }
+
+    yaml_parser_t parser_{};
+    std::size_t max_submitters_;
+    std::size_t count_ = 0;
+    std::vector<Collection> path_;
+    Submitters submitters_;
+};
+
+// An autograder gets a single submission, in a folder named "submission".
+GradescopeMetadata read_autograder_metadata(std::string_view json, std::size_t max_submitters) {
+    const auto parsed = file::parse_json(json);
+    if (const auto* problem = std::get_if<file::Problem>(&parsed)) {
+        const bool exceeds_limit = problem->message.starts_with("too "); // deeply nested, many keys or many values
+        return {.outcome = exceeds_limit ? MetadataOutcome::TooLarge : MetadataOutcome::Malformed};
+    }
+    file::FirstProblem ignored; // a value that is missing or of another type is read as empty
+    const file::Field users = file::Fields(file::Field(&std::get<file::JsonValue>(parsed), "", ignored))["users"];
+    const std::size_t count = users.list("a list").size();
+    if (count > max_submitters) return {.outcome = MetadataOutcome::TooLarge};
+    GradescopeMetadata metadata;
+    for (std::size_t i = 0; i < count; ++i) {
+        const file::Fields user(users.element(i));
+        Account& account = metadata.submitters["submission"].emplace_back();
+        for (const std::string_view key : {"name", "sid", "email"})
+            set_field(account, key, user[key].text("a text"));
+    }
+    return metadata;
+}
+
+} // namespace
+
+GradescopeMetadata read_gradescope_metadata(std::string_view text, std::size_t max_submitters) {
+    if (text.starts_with(kByteOrderMark)) text.remove_prefix(kByteOrderMark.size());
+    const std::size_t first = text.find_first_not_of(" \t\r\n");
+    const bool is_json = first != std::string_view::npos && text[first] == '{';
+    GradescopeMetadata metadata =
+        is_json ? read_autograder_metadata(text, max_submitters) : ExportReader(text, max_submitters).read();
+    for (auto& [folder, accounts] : metadata.submitters) {
+        if (accounts.size() > kMaxGroupMembers) return {.outcome = MetadataOutcome::TooLarge};
+        for (Account& account : accounts) {
+            account.platform = "gradescope";
+            account.id = account.number.empty() ? account.email : account.number;
+            if (account.id.empty()) account.id = folder + ' ' + account.name;
+        }
+    }
+    return metadata;
+}
+
+} // namespace app

@@ -1,0 +1,22 @@
+// Reads Gradescope's list of who has submitted each folder.
+#pragma once
+
+#include "app/homework/accounts.h"
+
+namespace app {
+
+struct GradescopeMetadata {
+    enum class Outcome : std::uint8_t {
+        Read,
+        Malformed, // `submitters` has those before the syntax error
+        TooLarge,  // it has too many submitters, or is nested too deeply; ignore `submitters`
+    };
+    Submitters submitters = {}; // by the names of the folders beside the file
+    Outcome outcome = Outcome::Read;
+};
+
+// Reads submission_metadata.yml of an export, or submission_metadata.json of an autograder. YAML's aliases are not
+// expanded.
+GradescopeMetadata read_gradescope_metadata(std::string_view text, std::size_t max_submitters);
+
+} // namespace app
