@@ -21,6 +21,8 @@
 #include "app/system/exit_code.h"
 #include "app/system/file_system.h"
 #include "app/system/os/atomic_file.h"
+#include "raft/core/join.h"
+#include "raft/file/text/typed_text.h"
 
 namespace app {
 namespace {
@@ -35,6 +37,7 @@ struct HomeworkOptions {
     std::string filled;
     std::string column;
     std::string gradescope;
+    const LegacyEncoding* encoding = nullptr;
     bool has_decimal_comma = false;
     bool replaces_grades = false;
     int variants = 1;
@@ -74,6 +77,36 @@ void guard_marks(const HomeworkOptions& options, const Languages& languages) {
                    .force = options.force});
 }
 
+// It also accepts the number of the code page, as in "cp1252".
+const LegacyEncoding* as_encoding(const Argument& argument) {
+    std::string name = file::normalize_name(argument.text);
+    if (name == "shift-jis") name = "shift_jis";
+    for (const LegacyEncoding& encoding : kLegacyEncodings) {
+        if (name == encoding.name || name == fmt::format("cp{}", encoding.code_page)) return &encoding;
+    }
+    argument.reject("one of " + raft::join(kLegacyEncodings, ", ", &LegacyEncoding::name));
+}
+
+// Says why a table was not decoded, and what to do.
+std::string undecoded_table_message(const HomeworkOptions& options) {
+    const std::string cause = options.encoding == nullptr
+                                  ? "is not UTF-8, and any other encoding is ambiguous"
+                                  : fmt::format("is neither UTF-8 nor {}", options.encoding->name);
+    return cause +
+           ", expected the file to be saved as \"CSV UTF-8\", or --encoding with a name such as windows-1252, gbk or "
+           "euc-kr";
+}
+
+void report_undecoded_tables(const HomeworkOptions& options, const Marking& marking) {
+    for (const auto& [path, table] : marking.legacy_tables()) {
+        if (table.is_decoded) continue;
+        const std::string note =
+            fmt::format("{}: {}; its hand-ins are marked, but its names and headers beyond ASCII are not used",
+                        table.line, undecoded_table_message(options));
+        report_notes(path, std::array{note});
+    }
+}
+
 // `download` must have a gradebook.
 void set_gradebook(const HomeworkOptions& options, Download download, Marking& marking) {
     const std::string column = download.gradebook->find_assignment(options.column);
@@ -83,7 +116,7 @@ void set_gradebook(const HomeworkOptions& options, Download download, Marking& m
 }
 
 int add_gradebook(const HomeworkOptions& options, Marking& marking) {
-    DownloadReader reader({&options.gradebook, 1});
+    DownloadReader reader({&options.gradebook, 1}, {}, options.encoding);
     reader.read_next();
     const std::optional<Gradebook>& book = reader.download().gradebook;
     const std::vector<HandInRow>& rows = reader.download().rows;
@@ -97,6 +130,8 @@ int add_gradebook(const HomeworkOptions& options, Marking& marking) {
                                 "is not recognized, expected the .csv file of Moodle's grading worksheet "
                                 "or of Canvas's gradebook export");
     }
+    if (!book->is_decoded())
+        return report_bad_input(options.gradebook, book->problem()->location, undecoded_table_message(options));
     if (book->problem()) return report_bad_input(options.gradebook, *book->problem());
     if (!options.column.empty() && book->find_assignment(options.column).empty()) {
         return report_bad_input(options.gradebook, "line 1",
@@ -125,8 +160,12 @@ std::optional<EarlierGrades> read_earlier_grades(const HomeworkOptions& options,
     if (!is_file || os::is_standard_output(options.filled)) return std::nullopt;
     const auto bytes = read_whole_file(options.filled);
     if (!std::holds_alternative<std::string>(bytes)) return std::nullopt;
-    std::optional<Gradebook> earlier = Gradebook::recognize(read_csv(std::get<std::string>(bytes)), options.filled);
+    std::optional<Gradebook> earlier =
+        Gradebook::recognize(read_csv(std::get<std::string>(bytes), options.encoding), options.filled);
     if (!earlier) return std::nullopt;
+    // The teacher's comments in it would be garbled.
+    if (!earlier->is_decoded())
+        throw OutputRefusal{options.filled, earlier->problem()->location + ": " + undecoded_table_message(options)};
 
     // If Canvas has no column for the assignment, the earlier call has named one after its title.
     std::string header = marking.column();
@@ -252,7 +291,7 @@ int mark(const HomeworkOptions& options, const Assignment& assignment, const Lan
     // The outputs of an earlier call may be in the same folder.
     const std::vector own_files{options.assignment, options.gradebook,  options.out,
                                 options.filled,     options.gradescope, options.feedback};
-    marking.add(DownloadReader(options.files, own_files));
+    marking.add(DownloadReader(options.files, own_files, options.encoding));
     finish_marking(marking); // without an assignment, this only reads the files
     if (!options.gradebook.empty()) {
         if (const int code = add_gradebook(options, marking); code != kExitSuccess) return code;
@@ -267,6 +306,7 @@ int mark(const HomeworkOptions& options, const Assignment& assignment, const Lan
     if (!options.gradescope.empty() && !is_one_submission(marking))
         throw OptionError{"--gradescope", "is given the work of several students, expected one submission"};
     if (earlier) keep_corrections(options, *earlier, marking);
+    report_undecoded_tables(options, marking);
     return write_marks(options, marking, languages.get(options.language));
 }
 
@@ -318,6 +358,8 @@ void add_mark(Subcommand& program) {
                               "Also replace the different grades in the gradebook and in an earlier --filled file");
     command.option("--column", "NAME", "The assignment in Canvas (default: the one with the same title)",
                    options.column);
+    command.option("--encoding", "NAME", "The encoding of CSV files that are not in UTF-8, such as windows-1252 or gbk",
+                   options.encoding, as_encoding);
     command.option("--gradescope", "OUT", "Write results.json for one submission to Gradescope", options.gradescope);
 }
 

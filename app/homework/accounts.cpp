@@ -253,7 +253,7 @@ Account account_in_record(std::span<const ColumnKind> columns, const Sheet::Reco
     Account account{"form"};
     for (std::size_t column = 0; column < std::min(columns.size(), record.cells.size()); ++column) {
         const std::string cell = file::normalize_text(record[column]);
-        if (cell.empty() || cell.size() > kMaxNameBytes) continue;
+        if (cell.empty() || cell.size() > kMaxNameBytes || cell.find(kUndecodedByte) != std::string::npos) continue;
         const ColumnKind kind = columns[column];
         // Microsoft Forms writes "anonymous" for an unknown address.
         if (kind == Email && account.email.empty() && cell.find('@') != std::string::npos)

@@ -120,8 +120,9 @@ DownloadReader::Item DownloadReader::Item::child(const std::string& name) const 
             .upload_time = upload_time};
 }
 
-DownloadReader::DownloadReader(std::span<const std::string> paths, std::span<const std::string> left_out)
-    : download_budget_(std::make_shared<ReadingBudget>(kDownloadReadingLimits)) {
+DownloadReader::DownloadReader(std::span<const std::string> paths, std::span<const std::string> left_out,
+                               const LegacyEncoding* encoding)
+    : encoding_(encoding), download_budget_(std::make_shared<ReadingBudget>(kDownloadReadingLimits)) {
     for (const std::string& text : paths) {
         std::filesystem::path path(text);
         if (!path.has_filename()) path = path.parent_path();
@@ -133,6 +134,14 @@ DownloadReader::DownloadReader(std::span<const std::string> paths, std::span<con
     for (const std::string& path : left_out) {
         if (const auto status = os::status_of(path)) left_out_.push_back(*status);
     }
+}
+
+Download DownloadReader::read_again(const std::string& path, const LegacyTable& table, const LegacyEncoding& encoding) {
+    DownloadReader reader({}, {}, &encoding);
+    const int depth = table.is_gradebook ? 0 : 1; // only a file at depth 0 can be the gradebook
+    reader.read_contents({.file = table.file, .path = path, .depth = depth, .budget = reader.download_budget_},
+                         table.bytes);
+    return std::move(reader.download_);
 }
 
 void DownloadReader::read_next() {
@@ -323,17 +332,26 @@ void DownloadReader::read_contents(Item item, std::string bytes) {
     if (!charge(item, {.text_bytes = bytes.size()})) return;
     const std::string name = file::normalize_name(item.file.substr(item.file.rfind('/') + 1));
     if (name.starts_with("submission_metadata.") && read_metadata(item, bytes)) return;
-    if (name.ends_with(".csv") || name.ends_with(".tsv")) {
-        const Sheet sheet = read_csv(bytes, max_sheet_size(*item.budget));
-        if (!charge_sheet(item, sheet)) return;
-        const bool is_table = !breaks_hand_ins(sheet, bytes) || Gradebook::recognize(sheet, item.file);
-        if (is_table && read_sheet(item, sheet)) return;
-    }
+    if ((name.ends_with(".csv") || name.ends_with(".tsv")) && read_csv_file(item, bytes)) return;
     if (bytes.find('\0') != std::string::npos) {
         auto decoded = file::decode_unicode(bytes); // perhaps UTF-16
         if (auto* text = std::get_if<std::string>(&decoded)) bytes = std::move(*text);
     }
     read_text(item, bytes);
+}
+
+// Returns whether the file has been dealt with: as a table, or as too large.
+bool DownloadReader::read_csv_file(const Item& item, const std::string& bytes) {
+    const Sheet sheet = read_csv(bytes, encoding_, max_sheet_size(*item.budget));
+    if (!charge_sheet(item, sheet)) return true;
+    const bool is_table = !breaks_hand_ins(sheet, bytes) || Gradebook::recognize(sheet, item.file);
+    if (!is_table || !read_sheet(item, sheet)) return false;
+    // No name is taken from a student's own file, so its encoding does not matter.
+    if (sheet.legacy_line.empty() || item.is_of_one_student) return true;
+    const bool is_gradebook = item.depth == 0 && download_.gradebook && download_.gradebook->file() == item.file;
+    download_.legacy_tables[item.path] = {
+        item.file, bytes, sheet.legacy_line, sample_cells(bytes), encoding_, sheet.is_decoded, is_gradebook};
+    return true;
 }
 
 void DownloadReader::read_text(const Item& item, std::string_view text) {

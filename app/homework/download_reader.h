@@ -9,17 +9,33 @@
 
 namespace app {
 
+// A form or gradebook whose CSV file is not in Unicode. It is kept, so that it can be read again in another encoding.
+struct LegacyTable {
+    std::string file; // as in HandInRow
+    std::string bytes;
+    std::string line;                         // see Sheet::legacy_line
+    std::vector<std::string> samples;         // see sample_cells()
+    const LegacyEncoding* encoding = nullptr; // the one that was named, if any
+    bool is_decoded = false;                  // false: its hand-ins were read, but no names beyond ASCII
+    bool is_gradebook = false;                // it is Download::gradebook
+};
+
 struct Download {
     std::vector<HandInRow> rows; // not marked yet, and without the accounts of their paths
     Submitters submitters;
-    std::optional<Gradebook> gradebook; // only a file that the teacher has chosen can be one
+    std::optional<Gradebook> gradebook;                    // only a file that the teacher has chosen can be one
+    std::map<std::string, LegacyTable> legacy_tables = {}; // by HandInRow::path
 };
 
 // Reads one file at a time and keeps only its hand-ins. Whatever it cannot read gets a row that says so.
 class DownloadReader {
   public:
-    // It skips hidden files, and the teacher's own files and folders in `left_out`.
-    explicit DownloadReader(std::span<const std::string> paths, std::span<const std::string> left_out = {});
+    // It skips hidden files, and the teacher's own files and folders in `left_out`. For `encoding`, see read_csv().
+    explicit DownloadReader(std::span<const std::string> paths, std::span<const std::string> left_out = {},
+                            const LegacyEncoding* encoding = nullptr);
+
+    // Reads a table of an earlier download in this encoding.
+    static Download read_again(const std::string& path, const LegacyTable& table, const LegacyEncoding& encoding);
 
     bool is_done() const { return pending_.empty(); }
     void read_next();
@@ -66,6 +82,7 @@ class DownloadReader {
     void queue_entries(const Item& item, const ZipReader& archive);
     void read_workbook(const Item& item, ZipReader& archive);
     void read_contents(Item item, std::string bytes);
+    bool read_csv_file(const Item& item, const std::string& bytes);
     void read_text(const Item& item, std::string_view text);
     bool read_metadata(const Item& item, std::string_view text);
     void read_responses(const Item& item, std::span<Response> responses);
@@ -75,6 +92,7 @@ class DownloadReader {
 
     std::vector<Item> pending_; // the last one is next
     std::vector<os::FileStatus> left_out_;
+    const LegacyEncoding* encoding_;
     std::shared_ptr<ReadingBudget> download_budget_;
     std::map<std::string, std::shared_ptr<ReadingBudget>> student_budgets_; // by submission_path()
     std::set<std::shared_ptr<ReadingBudget>> exceeded_budgets_;

@@ -85,6 +85,7 @@ std::optional<Gradebook> Gradebook::recognize(const Sheet& sheet, const std::str
         book.problem_ = {"line 1",
                          fmt::format("has too many columns, expected a table of at most {} cells", kMaxSheetCells)};
     }
+    if (!sheet.is_decoded) book.problem_ = {sheet.legacy_line, "is not UTF-8, expected its encoding to be named"};
     return book;
 }
 

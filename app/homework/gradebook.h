@@ -12,6 +12,7 @@ class Gradebook {
 
     const std::string& file() const { return file_; }
     bool is_moodle() const { return is_moodle_; }
+    bool is_decoded() const { return sheet_.is_decoded; } // otherwise it has a problem()
     // Returns why the grades cannot be filled in, or nullopt if they can.
     const std::optional<file::Problem>& problem() const { return problem_ ? problem_ : problem_with_rows_; }
     // Finds out whether the rows are the work of groups, which is a problem() until the next call.

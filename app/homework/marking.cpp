@@ -136,7 +136,25 @@ void Marking::add(DownloadReader reader) {
     invalidate();
 }
 
+// A table in a legacy encoding may come again, decoded differently or saved as UTF-8. Its rows then have other names.
+void Marking::remove_tables_replaced_by(const Download& download) {
+    std::erase_if(received_.legacy_tables, [&](const auto& entry) {
+        const auto& [path, table] = entry;
+        if (std::ranges::count(download.rows, path, &HandInRow::path) == 0)
+            return table.is_gradebook && download.gradebook.has_value();
+        std::erase_if(received_.rows, [&](const HandInRow& row) { return row.path == entry.first; });
+        marked_count_ = 0;
+        return true;
+    });
+}
+
+void Marking::choose_encoding(const std::string& path, const LegacyEncoding& encoding) {
+    add(DownloadReader::read_again(path, received_.legacy_tables.at(path), encoding));
+}
+
 void Marking::add(Download download) {
+    remove_tables_replaced_by(download);
+    received_.legacy_tables.merge(download.legacy_tables);
     std::set<std::string> known;
     for (const HandInRow& row : received_.rows)
         known.insert(origin_key(row));

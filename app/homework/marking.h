@@ -27,6 +27,9 @@ class Marking {
     // Brings back what the last clear() has removed. What has been added since then stays.
     void undo_clear();
     bool can_undo_clear() const { return cleared_.has_value(); }
+    const std::map<std::string, LegacyTable>& legacy_tables() const { return received_.legacy_tables; }
+    // Reads one of these tables again.
+    void choose_encoding(const std::string& path, const LegacyEncoding& encoding);
     // Chooses the column for the grades: one of Gradebook::assignments(), or an empty string for a new column.
     void choose_column(std::string header);
     // A grade in the gradebook that differs from the mark may be the teacher's correction, so it stays unless this asks
@@ -81,6 +84,7 @@ class Marking {
     };
 
     void invalidate();
+    void remove_tables_replaced_by(const Download& download);
     void identify_students(std::vector<HandInRow>& rows);
     void compare();
     void compute_grades();

@@ -1,7 +1,6 @@
 #include "app/system/spreadsheet.h"
 
 #include <algorithm>
-#include <array>
 
 #include "app/system/os/system.h"
 #include "raft/core/join.h"
@@ -12,25 +11,23 @@
 namespace app {
 namespace {
 
-// Excel saves CSV in the system's code page. A wrong guess garbles only names, since ids and hand-ins are ASCII.
-std::string decoded_csv(const std::string& bytes) {
-    auto decoded = file::decode_unicode(bytes);
-    if (auto* text = std::get_if<std::string>(&decoded)) return std::move(*text);
-    constexpr auto kCodePages = std::to_array<std::pair<std::string_view, int>>({{"GBK", 936},
-                                                                                 {"GBK", os::kGb18030},
-                                                                                 {"1252", 1252},
-                                                                                 {"1250", 1250},
-                                                                                 {"1254", 1254},
-                                                                                 {"1251", 1251},
-                                                                                 {"1253", 1253},
-                                                                                 {"Big5", 950},
-                                                                                 {"Shift-JIS", 932}});
-    const std::string likely = file::guess_encodings(bytes);
-    for (const auto& [name, code_page] : kCodePages) {
-        if (!likely.empty() && likely.find(name) == std::string::npos) continue;
-        if (auto text = os::from_code_page(bytes, code_page)) return std::move(*text);
-    }
-    return bytes;
+bool is_beyond_ascii(char byte) {
+    return static_cast<unsigned char>(byte) >= 0x80;
+}
+
+// Separators, quotes and line ends are the same in every legacy encoding, and are never part of another character. So a
+// file that cannot be decoded still has its cells, and those in ASCII are right: addresses, numbers and hand-ins.
+std::string decoded_csv(const std::string& bytes, const LegacyEncoding* encoding, Sheet& sheet) {
+    auto unicode = file::decode_unicode(bytes);
+    if (auto* text = std::get_if<std::string>(&unicode)) return std::move(*text);
+    sheet.legacy_line = std::get<file::Problem>(unicode).location;
+    if (auto text = encoding == nullptr ? std::nullopt : os::from_code_page(bytes, encoding->code_page))
+        return std::move(*text);
+    sheet.is_decoded = false;
+    std::string text;
+    for (const char& byte : bytes)
+        text += is_beyond_ascii(byte) ? kUndecodedByte : std::string_view(&byte, 1);
+    return text;
 }
 
 // Returns the commonest separator outside quotes, in the first line that has any.
@@ -71,10 +68,11 @@ void Sheet::update_size(std::size_t cells, std::size_t text_bytes, std::size_t m
     is_cut_off = cells > kMaxSheetCells || size > max_size;
 }
 
-Sheet read_csv(const std::string& bytes, std::size_t max_size) {
-    const std::string decoded = decoded_csv(bytes);
+Sheet read_csv(const std::string& bytes, const LegacyEncoding* encoding, std::size_t max_size) {
+    Sheet sheet{.has_byte_order_mark = bytes.starts_with(kByteOrderMark)};
+    const std::string decoded = decoded_csv(bytes, encoding, sheet);
     std::string_view text = decoded;
-    Sheet sheet{.separator = separator_of(text), .has_byte_order_mark = bytes.starts_with(kByteOrderMark)};
+    sheet.separator = separator_of(text);
     if (text.starts_with("sep=")) text.remove_prefix(text.find('\n') + 1); // a hint for Excel, which hides it
     file::CsvSplitter splitter(text, sheet.separator);
     Sheet::Record record{.line = 1};
@@ -89,6 +87,38 @@ Sheet read_csv(const std::string& bytes, std::size_t max_size) {
         if (cell->ends_record) sheet.end_record(record);
     }
     return sheet;
+}
+
+// Names are short and have no digits. Unlike a status, they differ from row to row.
+std::vector<std::string> sample_cells(std::string_view bytes) {
+    constexpr std::size_t kMaxSamples = 3;
+    constexpr std::size_t kMaxNameBytes = 40;
+    constexpr std::size_t kMaxColumns = 64;
+    constexpr std::size_t kEnoughNames = 20;
+    std::vector<std::vector<std::string>> names(kMaxColumns); // distinct ones, by column
+    std::string other;                                        // the shortest cell beyond ASCII
+    file::CsvSplitter splitter(bytes, separator_of(bytes));
+    std::size_t column = 0;
+    bool is_header = true;
+    while (std::optional<file::CsvCell> cell = splitter.next()) {
+        const std::string& text = cell->text;
+        if (std::ranges::any_of(text, is_beyond_ascii)) {
+            if (other.empty() || text.size() < other.size()) other = text;
+            const bool may_be_name = !is_header && column < kMaxColumns && text.size() <= kMaxNameBytes &&
+                                     text.find_first_of("0123456789") == std::string::npos;
+            if (may_be_name && std::ranges::count(names[column], text) == 0) {
+                names[column].push_back(text);
+                if (names[column].size() == kEnoughNames) break;
+            }
+        }
+        column = cell->ends_record ? 0 : column + 1;
+        is_header = is_header && !cell->ends_record;
+    }
+    std::vector<std::string> samples =
+        std::ranges::max(names, {}, [](const auto& of_column) { return of_column.size(); });
+    if (samples.empty()) return {other};
+    samples.resize(std::min(samples.size(), kMaxSamples));
+    return samples;
 }
 
 std::optional<double> decimal_in(std::string_view cell) {

@@ -6,6 +6,8 @@
 #include <string_view>
 #include <vector>
 
+#include "app/system/legacy_encoding.h"
+
 namespace app {
 
 inline constexpr std::size_t kMaxSheetCells = 2'000'000;
@@ -13,6 +15,9 @@ inline constexpr std::size_t kMaxSheetSize = std::size_t{64} << 20U;
 
 // Excel needs it to recognize UTF-8.
 inline constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
+
+// It stands for each byte beyond ASCII in a sheet that could not be decoded.
+inline constexpr std::string_view kUndecodedByte = "\uFFFD";
 
 struct Sheet {
     struct Record {
@@ -29,14 +34,22 @@ struct Sheet {
     bool has_byte_order_mark = false;
     std::size_t size = 0;    // the bytes of its text, and a few more for each cell
     bool is_cut_off = false; // it has more than kMaxSheetCells cells, or exceeds the size that its reader was given
+    std::string legacy_line = {}; // "line 3": where the file stops being Unicode; empty if it is Unicode
+    bool is_decoded = true;       // false: the file has a legacy encoding, and that was not named or does not fit
 
     // These two are for readers. end_record() adds the record unless it is empty, and begins the next one in its place.
     void end_record(Record& record);
     void update_size(std::size_t cells, std::size_t text_bytes, std::size_t max_size);
 };
 
-// Guesses the encoding, and whether commas, semicolons or tabs separate the cells.
-Sheet read_csv(const std::string& bytes, std::size_t max_size = kMaxSheetSize);
+// Finds out whether commas, semicolons or tabs separate the cells. `encoding` may be null, and applies only to a file
+// that is neither UTF-8 nor UTF-16.
+Sheet read_csv(const std::string& bytes, const LegacyEncoding* encoding = nullptr,
+               std::size_t max_size = kMaxSheetSize);
+
+// Returns up to three cells of a CSV file, not decoded, by which a person can recognize its encoding. They are names if
+// the file has any beyond ASCII.
+std::vector<std::string> sample_cells(std::string_view bytes);
 
 // Returns the number in the cell, if it has only digits and separators. The last point or comma is the decimal
 // separator, as in Canvas's importer.

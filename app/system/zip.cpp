@@ -6,7 +6,8 @@
 #include <algorithm>
 #include <array>
 
-#include "raft/file/text/text_encoding.h"
+#include "raft/core/utf8.h"
+#include "raft/file/text/problem.h"
 
 namespace app {
 namespace {
@@ -61,7 +62,7 @@ zlib_filefunc64_def callbacks_for(ZipStream& stream) {
 std::string decoded_name(std::string name) {
     constexpr int kGbk = 936;
     constexpr int kWesternDos = 850;
-    if (std::holds_alternative<file::Problem>(file::decode_text(name))) {
+    if (raft::valid_utf8_length(name) < name.size()) {
         const auto are_high = [](unsigned char a, unsigned char b) { return a > 0xA0 && b > 0xA0; };
         const bool is_chinese = std::ranges::adjacent_find(name, are_high) != name.end();
         std::optional<std::string> converted = os::from_code_page(name, is_chinese ? kGbk : kWesternDos);

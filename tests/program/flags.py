@@ -20,6 +20,7 @@ HOMEWORK = str(pathlib.Path("tests/compatibility/practice/assignment.json").reso
 TRIALS = str(pathlib.Path("tests/compatibility/lab/trials/reads.csv").resolve())
 CANVAS = str(pathlib.Path("tests/program/downloads/canvas.csv").resolve())
 MOODLE = str(pathlib.Path("tests/program/downloads/moodle.csv").resolve())
+KOREAN = str(pathlib.Path("tests/program/downloads/korean.csv").resolve())
 HAND_INS = str(pathlib.Path("tests/compatibility/practice/hand-ins").resolve())
 GRADED = "mark HOMEWORK HAND_INS --gradebook MOODLE --filled a.csv"
 FILLED = "mark HOMEWORK LOGS --gradebook CANVAS --filled a.csv"
@@ -148,6 +149,7 @@ FLAGS = {
     "mark --gradescope": ("mark HOMEWORK LOGS --gradescope a.json", "mark HOMEWORK LOGS"),
     "mark --gradebook": ("mark HOMEWORK LOGS --gradebook CANVAS", "mark HOMEWORK LOGS"),
     "mark --filled": (FILLED, "mark HOMEWORK LOGS --gradebook CANVAS"),
+    "mark --encoding": ("mark HOMEWORK KOREAN --encoding euc-kr", "mark HOMEWORK KOREAN"),
     "mark --replace-grades": (GRADED + " --replace-grades", GRADED),
     "mark --column": (FILLED + " --column Raft", FILLED),
     "worksheet --help": ("worksheet --help", "--help"),
@@ -190,7 +192,8 @@ def answer(line, display, cache):
         here = alone | {"DISPLAY": display, "LIBGL_ALWAYS_SOFTWARE": "1", "HOME": folder, "XDG_CONFIG_HOME": folder + "/.config",
                         "XDG_STATE_HOME": folder + "/.state", "XDG_CACHE_HOME": cache, "RAFTARIUM_PAGE": BLANK_PAGE}
         words = [{"STORY": STORY, "FAQ": FAQ, "LOGS": LOGS, "HOMEWORK": HOMEWORK, "TRIALS": TRIALS, "CANVAS": CANVAS,
-                  "MOODLE": MOODLE, "HAND_INS": HAND_INS, "EXPERIMENT": EXPERIMENT, "TRACE": TRACE}.get(word, word)
+                  "MOODLE": MOODLE, "HAND_INS": HAND_INS, "EXPERIMENT": EXPERIMENT, "TRACE": TRACE,
+                  "KOREAN": KOREAN}.get(word, word)
                  for word in line.split(" ")]
         done = subprocess.run([PROGRAM, *words], cwd=folder, env=here, capture_output=True, check=False)
         if done.returncode != (1 if BREAKS in line or UNJUDGED in line else 2 if TOO_FEW in line or NO_THREADS in line

@@ -191,6 +191,40 @@ class Marking(unittest.TestCase):
                 (2, "s1@example.org", "marked"), (3, "s2@example.org", "damaged"),
                 (4, "s3@example.org", "no_answers"), (5, "s4@example.org", "marked")], form)
 
+    def test_the_encoding_of_a_form_is_named_and_never_guessed(self):
+        for name, encoding in (("김민준", "EUC-KR"), ("王伟", "gbk"), ("陳美玲", "big5"), ("山田 太郎", "shift_jis"),
+                               ("Łukasz", "cp1250"), ("Müller", "windows-1252"), ("Иван", "windows-1251")):
+            write({"form.csv": f"Name,Email,Answers\n{name},s1@example.org,{name} {LINE[1]}\n".encode(encoding)})
+            self.assertEqual(self.rows("name id total", "form.csv"), [(None, "s1@example.org", 8)])
+            self.assertRegex(self.mark("form.csv").stderr, "form.csv: note: line 2: .*ambiguous.*--encoding")
+            self.assertEqual(self.rows("name total", "form.csv", "--encoding", encoding), [(name, 8)])
+            self.assertEqual(self.mark("form.csv", "--encoding", encoding).stderr, "")
+        write({"form.csv": f"Answers,Name\n{LINE[1]},Lê Lan".encode("cp1258")})
+        self.assertEqual(self.rows("name", "form.csv", "--encoding", "windows-1258"), [("Lê Lan",)])
+        self.assertIn("expected one of", self.mark("form.csv", "--encoding", "ebcdic", code=2).stderr)
+
+    def test_a_students_own_file_may_have_any_encoding(self):
+        write({moodle(1, "a.csv"): f"答案,{LINE[1]}".encode("gbk"), moodle(2): f"답 {LINE[2]}".encode("euc-kr"),
+               moodle(3): LINE[3].encode("utf-16-be")})
+        self.assertEqual(self.rows("total", "."), [(8,)] * 3)
+        self.assertEqual(self.mark(".").stderr, "")
+
+    def test_a_gradebook_is_filled_only_if_it_can_be_decoded(self):
+        text = "Student,ID,SIS Login ID,Section\nMüller,501,s1@example.org,Aß\n"
+        write({"form.csv": f"Email,Answers\ns1@example.org,{LINE[1]}\n", "book.csv": text.encode("cp1252")})
+        arguments = ("form.csv", "--gradebook", "book.csv", "--filled", "filled.csv")
+        self.assertRegex(self.mark(*arguments, code=2).stderr, "book.csv: line 2: .*ambiguous.*--encoding")
+        self.assertIn("neither UTF-8 nor euc-kr", self.mark(*arguments, "--encoding", "euc-kr", code=2).stderr)
+        self.assertFalse(os.path.exists("filled.csv"))
+        self.mark(*arguments, "--encoding", "windows-1252")
+        self.assertEqual(table("filled.csv")[1], ["Müller", "501", "s1@example.org", "Aß", "8.00"])
+        # Excel saves the teacher's correction in its own encoding.
+        corrected = pathlib.Path("filled.csv").read_text(encoding="utf-8").replace("8.00", "7.00")
+        write({"book.csv": text, "filled.csv": corrected.encode("cp1252")})
+        self.assertRegex(self.mark(*arguments, code=2).stderr, "filled.csv: .*--encoding")
+        self.mark(*arguments, "--encoding", "windows-1252")
+        self.assertEqual(table("filled.csv")[1], ["Müller", "501", "s1@example.org", "Aß", "7.00"])
+
     def test_whatever_cannot_be_read_gets_a_row(self):
         good = packed({"a.txt": LINE[1]})
         deep = good
@@ -299,7 +333,8 @@ class Marking(unittest.TestCase):
     def test_a_chinese_form_keeps_chinese_and_foreign_names(self):
         for names in (["Émilie Lefèvre", "王伟", "Jörg Müller"], ["René Lefèvre", "王伟", "José García"]):
             write({"form.csv": ("Name,Answers\n" + "".join(f"{name},{LINE[1]}\n" for name in names)).encode("gb18030")})
-            self.assertEqual(sorted(self.rows("line name", "form.csv")), list(enumerate(names, 2)))
+            self.assertEqual(sorted(self.rows("line name", "form.csv", "--encoding", "gb18030")),
+                         list(enumerate(names, 2)))
 
     def test_a_folder_and_a_file_without_permission_get_rows(self):
         write({moodle(1): LINE[1], moodle(2): LINE[2]})
@@ -328,7 +363,7 @@ class Marking(unittest.TestCase):
         text = 'ID;Vollständiger Name;Bewertung;Bestwertung\nTeilnehmer/in101;Student 1;;"12,50"\n'
         write({moodle(1): LINE[1], "de.csv": text.encode("cp1252"),
                "scale.csv": worksheet([participant(1, GERMAN, maximum="schlecht\ngut")])})
-        self.mark(moodle(1), "--gradebook", "de.csv", "--filled", "filled.csv")
+        self.mark(moodle(1), "--gradebook", "de.csv", "--encoding", "windows-1252", "--filled", "filled.csv")
         self.assertEqual(table("filled.csv", ";")[1], ["Teilnehmer/in101", "Student 1", "12.50", "12,50"])
         self.assertIn("scale.csv: line 2", self.mark(moodle(1), "--gradebook", "scale.csv", code=2).stderr)
         self.assertIn("writing", self.mark(moodle(1), "--gradebook", "de.csv", "--filled", "de.csv", code=2).stderr)

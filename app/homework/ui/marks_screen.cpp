@@ -11,6 +11,7 @@
 #include "app/homework/review.h"
 #include "app/homework/ui/assignment_screen.h"
 #include "app/homework/ui/editor_screen.h"
+#include "app/homework/ui/encoding_choice.h"
 #include "app/homework/ui/review_screen.h"
 #include "raft/core/join.h"
 
@@ -98,6 +99,8 @@ void draw_gradebook_input(const PageContext& context, const Marking& marking) {
     const Gradebook* book = marking.gradebook();
     if (book == nullptr) {
         checklist_line(style, CheckMark::Open, style.text("marks.needs_gradebook"));
+    } else if (!book->is_decoded()) {
+        checklist_line(style, CheckMark::Open, style.text("marks.gradebook_needs_encoding"));
     } else if (book->problem()) {
         check_mark(style, CheckMark::Open);
         text_wrapped(problem_line(book->file(), *book->problem()), style.theme.trouble_text);
@@ -135,7 +138,7 @@ void MarksScreen::enter() {
 }
 
 std::string MarksScreen::spoken_text() const {
-    std::string steps;
+    std::string steps = spoken_encoding_choices(marking(), workspace().language().catalog);
     if (shows_moodle_steps_) {
         for (const char* step : kMoodleUploadSteps)
             steps += catalog_text(step) + ' ';
@@ -167,6 +170,8 @@ bool MarksScreen::handle(const Action& action, Actions& consequences) {
         consequences.emplace_back(PushScreen{std::make_shared<EditorScreen>(workspace(), *editor)});
     } else if (const auto* column = action.get_if<ChooseGradeColumn>()) {
         job_.change_marking().choose_column(column->header);
+    } else if (const auto* choice = action.get_if<ChooseEncoding>()) {
+        job_.change_marking().choose_encoding(choice->path, *choice->encoding);
     } else if (const auto* request = action.get_if<ReplaceGrades>()) {
         job_.change_marking().set_replaces_grades(request->replaces);
     } else if (action.is<TextFileSaved>()) {
@@ -253,6 +258,7 @@ void MarksScreen::draw_page(const PageContext& context) {
         draw_assignment_input(context);
         draw_hand_ins_input(style, marking());
         draw_gradebook_input(context, marking());
+        draw_encoding_choices(context, marking());
         draw_buttons(context);
         if (shows_moodle_steps_) draw_moodle_steps(context);
         if (job_.is_busy()) {

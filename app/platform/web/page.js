@@ -258,7 +258,8 @@ const services = {
   contextLosses: () => context_losses + Number(!lost && raftarium.GL.currentContext.GLctx.isContextLost()),
   unpacked: new Map(), // unpacked runs of links that the program will read next, by their packed form
   decode(bytes, code_page) {
-    const label = { 932: "shift_jis", 936: "gbk", 950: "big5", 54936: "gb18030" }[code_page] ?? "windows-" + code_page;
+    const label = { 932: "shift_jis", 936: "gbk", 949: "euc-kr", 950: "big5", 54936: "gb18030" }[code_page] ??
+      "windows-" + code_page;
     try {
       return new TextDecoder(label, { fatal: true }).decode(bytes);
     } catch {

@@ -18,6 +18,7 @@ std::optional<std::string> from_code_page(std::string bytes, int code_page) {
     std::size_t in_left = bytes.size();
     std::size_t out_left = text.size();
     iconv(converter, &in, &in_left, &out, &out_left);
+    iconv(converter, nullptr, nullptr, &out, &out_left); // Vietnamese and Hebrew hold a letter back for its accents
     iconv_close(converter);
     text.resize(text.size() - out_left);
     return in_left == 0 ? std::optional(std::move(text)) : std::nullopt;

@@ -41,45 +41,13 @@ TEST(DecodeText, strips_prose_around_fenced_json) {
         EXPECT_EQ(decoded(text), text) << "not fenced JSON";
 }
 
-struct EncodedText {
-    const char* encoding;
-    std::string bytes;
-};
-
-class OldEncoding : public testing::TestWithParam<EncodedText> {};
-
-TEST_P(OldEncoding, error_names_the_encoding_the_line_and_the_fix) {
-    const std::string message = decoded("{\n\"name\": \"" + GetParam().bytes + "\"}");
-    EXPECT_EQ(message.find("line 2: is not UTF-8 but probably "s + GetParam().encoding + ", expected UTF-8: save"), 0U)
-        << message;
-}
-
-INSTANTIATE_TEST_SUITE_P(
-    Names, OldEncoding,
-    testing::Values(
-        EncodedText{"Windows-1252",
-                    "Gr\xF6\xDF"
-                    "e"},
-        EncodedText{"Windows-1250", "Podzia\xB3 sieci"}, EncodedText{"Windows-1254", "A\xF0 b\xF6l\xFCnmesi"},
-        EncodedText{"Windows-1253", "\xC5\xEA\xEB\xEF\xE3\xDE \xE7\xE3\xDD\xF4\xE7"},
-        EncodedText{"EUC-JP",
-                    "\xA5\xEA\xA1\xBC\xA5\xC0\xA1\xBC\xA4\xAC\xCD\xEE\xA4\xC1\xA4\xC6\xA1\xA2\xA4\xDB\xA4\xAB\xA4"
-                    "\xCE\xA5\xCE\xA1\xBC\xA5\xC9\xA4\xAC\xC1\xAA\xA4\xD0\xA4\xEC\xA4\xEB"},
-        EncodedText{"Big5 or EUC-JP", "\xA5\xEA\xA1\xBC\xA5\xC0\xA1\xBC"},
-        EncodedText{"Windows-1252 or Windows-1250", "Premi\xE8re"}, EncodedText{"Windows-1251", "\xD1\xE5\xF2\xFC"},
-        EncodedText{"GBK", "\xCD\xF8\xC2\xE7\xB7\xD6\xC7\xF8"}, EncodedText{"Big5", "\xBA\xF4\xB8\xF4\xA4\xC0\xB3\xCE"},
-        EncodedText{"Shift-JIS", "\x83\x8A\x81\x5B\x83\x5F\x81\x5B"}, EncodedText{"GBK or EUC-KR", "\xBA\xD0\xC7\xD2"}),
-    [](const auto& test) { return "encoding_" + std::to_string(test.index); });
-
-TEST(OldEncoding, is_named_for_a_single_character_in_utf8_text) {
-    EXPECT_NE(decoded("{\"Gr\u00F6\xDF"
-                      "e\"}")
-                  .find("Windows-1252"),
-              std::string::npos);
-}
-
-TEST(OldEncoding, is_not_named_if_none_is_likely) {
-    EXPECT_EQ(decoded("\x89PNG\r\n\x1A\n").find("line 1: is not UTF-8, expected UTF-8"), 0U);
+TEST(DecodeText, rejects_any_other_encoding_with_its_line_and_the_remedy) {
+    // EUC-KR, Windows-1252, an overlong form and a surrogate.
+    for (const std::string bytes : {"\xB1\xE8\xB9\xCE\xC1\xD8", "Premi\xE8re", "\xE0\x80\xAF", "\xED\xA0\x80"}) {
+        const std::string message = decoded("{\n\"name\": \"" + bytes + "\"}");
+        EXPECT_TRUE(message.starts_with("line 2: is not UTF-8, and any other encoding is ambiguous")) << message;
+        EXPECT_NE(message.find("Save as"), std::string::npos);
+    }
 }
 
 } // namespace

@@ -60,7 +60,7 @@ TEST(Files, file_in_a_legacy_encoding_is_reported_by_name_and_changes_nothing) {
     std::ofstream(path, std::ios::binary) << "{\"raftarium\": 1, \"name\": \"\xCD\xF8\xC2\xE7\xB7\xD6\xC7\xF8\"}";
     ui.apply(app::OpenFile{path});
     ASSERT_TRUE(ui.overlays().notice);
-    EXPECT_NE(text_of(*ui.overlays().notice, ui.program().catalog()).find("GBK"), std::string::npos);
+    EXPECT_NE(text_of(*ui.overlays().notice, ui.program().catalog()).find("is not UTF-8"), std::string::npos);
     EXPECT_EQ(sim::digest(ui.world()), before);
 }
 

@@ -1,0 +1,19 @@
+// Lets the teacher name the encoding of a table that is not in Unicode, by how some of its names would be read.
+#pragma once
+
+#include "app/framework/ui/page_widgets.h"
+#include "app/homework/marking.h"
+
+namespace app {
+
+struct ChooseEncoding : ScreenAction {
+    std::string path; // a key of Marking::legacy_tables()
+    const LegacyEncoding* encoding = nullptr;
+};
+
+void draw_encoding_choices(const PageContext& context, const Marking& marking);
+
+// Says which tables still need an encoding; empty if none does.
+std::string spoken_encoding_choices(const Marking& marking, const render::Catalog& catalog);
+
+} // namespace app

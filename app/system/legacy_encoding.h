@@ -1,0 +1,35 @@
+// The encodings other than Unicode in which spreadsheets save CSV. A file does not say which of them it has, and most
+// bytes are valid in several, so the user must name it.
+#pragma once
+
+#include <array>
+#include <string_view>
+
+#include "app/system/os/system.h"
+
+namespace app {
+
+struct LegacyEncoding {
+    std::string_view name; // stable: --encoding and the catalog keys "encoding.NAME" use it
+    int code_page = 0;     // for os::from_code_page()
+};
+
+inline constexpr auto kLegacyEncodings = std::to_array<LegacyEncoding>({
+    {"windows-1252", 1252},
+    {"gbk", 936},
+    {"gb18030", os::kGb18030},
+    {"big5", 950},
+    {"shift_jis", 932},
+    {"euc-kr", 949},
+    {"windows-1250", 1250},
+    {"windows-1251", 1251},
+    {"windows-1253", 1253},
+    {"windows-1254", 1254},
+    {"windows-1255", 1255},
+    {"windows-1256", 1256},
+    {"windows-1257", 1257},
+    {"windows-1258", 1258},
+    {"windows-874", 874},
+});
+
+} // namespace app

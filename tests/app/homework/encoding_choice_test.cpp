@@ -1,0 +1,78 @@
+// A table that is not in Unicode waits for the teacher to name its encoding.
+#include <gmock/gmock.h>
+
+#include "tests/app/homework/homework_helpers.h"
+#include "tests/app/homework/sample_class.h"
+
+namespace app_tests::practice_helpers {
+namespace {
+
+class EncodingChoice : public testing::Test {
+  protected:
+    static constexpr std::string_view kInEucKr = "\xB1\xE8\xB9\xCE\xC1\xD8"; // 김민준
+
+    void SetUp() override { ui.apply(app::OpenFile{teacher_copy()}); }
+
+    void add_form(std::string_view name) {
+        const std::string line = app::write_hand_in(perfect_hand_in(assignment_in(teacher_copy()), "김민준"));
+        open_as_file(ui, "form.csv", "Name,Answers\n" + std::string(name) + ',' + line + '\n');
+    }
+
+    void choose(const std::string& encoding) {
+        ui.click("encoding");
+        ui.click(encoding);
+    }
+
+    const app::Marking& marking() {
+        wait_until_idle(ui);
+        return screen_as<app::MarksScreen>(ui).marking();
+    }
+
+    std::vector<std::string> names() {
+        std::vector<std::string> all;
+        for (const app::HandInRow& row : marking().rows())
+            all.push_back(row.account.name);
+        return all;
+    }
+
+    Interface ui;
+};
+
+TEST_F(EncodingChoice, gives_a_form_its_names_and_can_be_changed) {
+    add_form(kInEucKr);
+    EXPECT_THAT(names(), testing::ElementsAre(""));
+    EXPECT_EQ(marking().rows().at(0).status, app::HandInStatus::Marked);
+    EXPECT_THAT(ui.program().screen_reader_text(), testing::HasSubstr("form.csv is not in UTF-8"));
+    std::filesystem::remove(ui.folder() / "form.csv"); // a browser cannot read a file again
+    choose("gbk");
+    EXPECT_THAT(names(), testing::ElementsAre("辫刮霖"));
+    choose("euc-kr");
+    EXPECT_THAT(names(), testing::ElementsAre("김민준"));
+    EXPECT_EQ(marking().rows().at(0).status, app::HandInStatus::Marked);
+}
+
+TEST_F(EncodingChoice, ends_when_the_file_comes_again_as_utf8) {
+    add_form(kInEucKr);
+    ASSERT_EQ(marking().legacy_tables().size(), 1U);
+    add_form("김민준");
+    EXPECT_THAT(names(), testing::ElementsAre("김민준"));
+    EXPECT_FALSE(ui.exists("encoding"));
+}
+
+TEST_F(EncodingChoice, comes_before_a_gradebook_is_filled) {
+    add_form("김민준");
+    open_as_file(ui, "book.csv", "Student,ID,Section\n" + std::string(kInEucKr) + ",501,A\n");
+    EXPECT_FALSE(marking().can_fill_gradebook());
+    choose("euc-kr");
+    ASSERT_TRUE(marking().can_fill_gradebook());
+    EXPECT_THAT(marking().filled_gradebook("en"), testing::ContainsRegex("김민준,501,A,[1-9]"));
+}
+
+TEST(SampleCells, are_names_rather_than_headers_ids_or_statuses) {
+    EXPECT_THAT(app::sample_cells("\xC4;B;C\n\xE9 1;sp\xE4t;Jos\xE9\n\xE9 2;sp\xE4t;Zo\xEB\n\xE9 3;sp\xE4t;Ann\n"),
+                testing::ElementsAre("Jos\xE9", "Zo\xEB"));
+    EXPECT_THAT(app::sample_cells("Pr\xE9nom,B\nAnn,1\n"), testing::ElementsAre("Pr\xE9nom"));
+}
+
+} // namespace
+} // namespace app_tests::practice_helpers
