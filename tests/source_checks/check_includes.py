@@ -177,6 +177,8 @@ def main(root):
                     problem = f"the namespace of this folder is {namespace_of(path)}"
                 if namespace and folder == "raft" and namespace[1] != "raftarium" and "::inline abi" not in line:
                     problem = f"write namespace {namespace[1]}::inline abi, or a user's symbols may collide with ours"
+                if line.startswith("namespace") and line.endswith(" {") and f"}} // {line[:-2]}" not in lines[number:]:
+                    problem = "repeat this in a comment after the closing brace"
                 if READS_CLOCK.search(line) and folder != "app":
                     problem = "only app/ may read a clock"
                 if ASKS_IF_IMPORTED.search(line) and not is_in(path, MAY_ASK_IF_IMPORTED):
