@@ -77,7 +77,7 @@ Index last_sent_index(const Quiz& quiz) {
 }
 
 bool is_rejected(const Quiz& quiz) {
-    return quiz.reason.rule == raft::Rule::AppendOnlyIfPreviousMatches;
+    return quiz.decision.judgement.rule == raft::Rule::AppendOnlyIfPreviousMatches;
 }
 
 std::string removes_nothing(const Quiz& /*quiz*/) {

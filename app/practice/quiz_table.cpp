@@ -140,7 +140,7 @@ TermTable answered_table_of(const Quiz& quiz) {
         table.rows[quiz.leader].highlighted = {kept};
         table.rows[quiz.follower].highlighted = {kept};
     }
-    if (quiz.is_about_message() && quiz.kind != Read) highlight_reason(table, quiz.reason);
+    if (quiz.is_about_message() && quiz.kind != Read) highlight_reason(table, quiz.decision.judgement);
     if (quiz.retry) table.rows.push_back(request_row(quiz.node.id, *quiz.retry));
     if (std::holds_alternative<raft::AppendEntries>(quiz.message.body))
         table.rows.push_back(node_row(quiz.after, "quiz.row_after"));

@@ -76,7 +76,7 @@ std::string step_outcome(const Quiz& quiz, const Catalog& catalog) {
     if (quiz.kind == Read) return fill(agrees ? "quiz.answers" : "quiz.waits");
     if (quiz.retry) return fill("quiz.retries", quiz.retry->prev_log_index, quiz.retry->prev_log_term);
     if (quiz.is_about_rejection()) return fill("quiz.steps_down");
-    const raft::Rule rule = quiz.reason.rule;
+    const raft::Rule rule = quiz.decision.judgement.rule;
     if (rule == raft::Rule::AppendOnlyFromCurrentTerm || rule == raft::Rule::AppendOnlyIfPreviousMatches)
         return fill("quiz.rejects");
     if (quiz.kind == Truncate || quiz.kind == Length) {
@@ -85,7 +85,7 @@ std::string step_outcome(const Quiz& quiz, const Catalog& catalog) {
         return fill(kept < quiz.node.log.last_index() ? "quiz.removes" : "quiz.removes_nothing", kept);
     }
     if (quiz.after.commit_index > quiz.node.commit_index) return fill("quiz.commits", quiz.after.commit_index);
-    const auto counted = value_of(quiz.reason, raft::Fact::EntryIndex);
+    const auto counted = value_of(quiz.decision.judgement, raft::Fact::EntryIndex);
     return fill(counted ? "quiz.cannot_commit" : "quiz.commits_nothing", counted.value_or(0));
 }
 
@@ -93,18 +93,19 @@ std::string step_reason(const Quiz& quiz, const Catalog& catalog) {
     std::string text;
     // If the reason mentions the node's term, the reader must first learn that the request has increased it.
     const bool adopts_term = !quiz.is_about_reply() && quiz.after.current_term > quiz.node.current_term;
-    const bool mentions_term = value_of(quiz.reason, raft::Fact::CurrentTerm) || !quiz.decision.conditions.empty();
+    const bool mentions_term =
+        value_of(quiz.decision.judgement, raft::Fact::CurrentTerm) || !quiz.decision.conditions.empty();
     if (adopts_term && mentions_term) {
         text = catalog.fill("quiz.adopts",
                             {{"node", catalog.names().of(quiz.node.id)}, {"term", to_string(quiz.after.current_term)}});
     }
     // A retry has its own text, because the usual reason quotes fields that a rejection in Figure 2 does not have.
-    const std::string why = quiz.retry
-                                ? std::string(catalog.get("quiz.backs_up"))
-                                : reason_text(quiz.decision, quiz.reason.counted, quiz.node.options.nodes, catalog);
+    const std::string why =
+        quiz.retry ? std::string(catalog.get("quiz.backs_up"))
+                   : reason_text(quiz.decision, quiz.decision.judgement.counted, quiz.node.options.nodes, catalog);
     append_sentence(text, catalog.fill("quiz.decided_by", {{"what", step_outcome(quiz, catalog)}, {"why", why}}),
                     catalog);
-    if (quiz.reason.rule != raft::Rule::CommitWhatLeaderCommitted) return text;
+    if (quiz.decision.judgement.rule != raft::Rule::CommitWhatLeaderCommitted) return text;
     const raft::Index last_new = raft::entries_sent_by(quiz.message.body)->last_index();
     append_sentence(text, catalog.fill("quiz.last_new_entry", {{"index", to_string(last_new)}}), catalog);
     return text;

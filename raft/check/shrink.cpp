@@ -53,6 +53,12 @@ struct HighestNode {
             (*this)({}, field.node);
         }
     }
+    void operator()(std::string_view, const sim::MessageSelector& message) const {
+        if (const auto* link = std::get_if<sim::OldestOnLink>(&message)) {
+            (*this)({}, link->from);
+            (*this)({}, link->to);
+        }
+    }
     void operator()(std::string_view, raft::NodeSet set) const {
         for (NodeId node = 0; node < raft::kMaxNodes; ++node) {
             if (set.contains(node)) highest = std::max<int>(highest, node);

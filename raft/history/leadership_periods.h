@@ -96,7 +96,6 @@ struct MomentSummary {
 class LeadershipPeriods {
   public:
     // The first period begins at time 0. The run may begin with committed entries.
-    explicit LeadershipPeriods(const ClusterSummary& cluster) : LeadershipPeriods(cluster, 0) {}
     LeadershipPeriods(const ClusterSummary& cluster, raft::Index committed);
 
     // Adds the next moment with an event, and the cluster after it.

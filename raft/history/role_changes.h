@@ -29,7 +29,6 @@ struct RoleChange {
 // The role changes of all nodes. Every node begins as a follower, unless the run begins with it as a leader.
 class RoleChanges {
   public:
-    RoleChanges() = default;
     explicit RoleChanges(raft::NodeSet initial_leaders) : initial_leaders_(initial_leaders) {}
 
     // Adds the next record.

@@ -261,10 +261,6 @@ Condition read_condition(const Field& field, int nodes) {
     return placeholder_condition();
 }
 
-std::variant<Condition, file::Problem> read_condition(std::string_view json_text, int nodes) {
-    return read_typed_condition(json_text, nodes, {});
-}
-
 std::variant<Condition, file::Problem> read_typed_condition(std::string_view json_text, int nodes,
                                                             const sim::NodeNames& names) {
     const auto parsed = file::parse_json(json_text);

@@ -16,9 +16,8 @@ Condition read_condition(const file::Field& field, int nodes);
 
 // Reads a single condition that the user typed.
 // The text is JSON as in a lesson file: { "nodes": "AB", "role": "candidate" }.
-std::variant<Condition, file::Problem> read_condition(std::string_view json_text, int nodes);
-// The same for a run with these names, which the text may use; see file::names_as_typed().
+// It may use the names of the run; see file::names_as_typed().
 std::variant<Condition, file::Problem> read_typed_condition(std::string_view json_text, int nodes,
-                                                            const sim::NodeNames& names);
+                                                            const sim::NodeNames& names = {});
 
 } // namespace lesson::inline abi

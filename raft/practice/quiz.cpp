@@ -296,7 +296,6 @@ Quiz quiz_about(QuizKind kind, const raft::Node& node, const raft::Message& mess
     const std::optional<history::Decision> decision = history::decision_about(node, message, rule_asked_about(kind));
     // If the step has no event, its last judgement explains it.
     quiz.decision = decision.value_or(history::Decision{.event = {}, .judgement = effects.judgements.back()});
-    quiz.reason = quiz.decision.judgement;
     if (quiz.is_about_rejection() && !effects.messages.empty())
         quiz.retry = std::get<raft::AppendEntries>(effects.messages.front().body);
     set_answer(quiz, effects);

@@ -44,7 +44,6 @@ struct Quiz {
 
     raft::Node node = {}; // before the message
     raft::Message message = {};
-    raft::Judgement reason = {}; // the rule that decides the answer, and its facts; a copy of decision.judgement
     raft::Node after = {};
     std::optional<raft::AppendEntries> retry = {}; // what a leader sends after a rejection
     // A run that shows the answer. It opens just before `message` arrives, and delivers no other message afterwards.

@@ -40,7 +40,7 @@ bool breaks(const file::Scenario& scenario) {
 }
 
 lesson::Condition condition(std::string_view json) {
-    return std::get<lesson::Condition>(lesson::read_condition(json, 5));
+    return std::get<lesson::Condition>(lesson::read_typed_condition(json, 5));
 }
 
 // A leads five nodes, and its first entry is committed.
