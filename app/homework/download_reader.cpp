@@ -276,11 +276,11 @@ void DownloadReader::read_document(const Item& item, ZipReader& archive, const Z
     if (!charge(item, {.text_bytes = body.size})) return;
     std::optional<std::string> xml = unpack(item, archive, body);
     if (!xml) return;
-    const std::optional<DocumentText> document = read_document_text(std::move(*xml));
-    if (!document) return report(item, HandInStatus::Unreadable);
+    const DocumentText document = read_document_text(std::move(*xml));
+    if (document.is_malformed && !contains_hand_in(document.text)) return report(item, HandInStatus::Unreadable);
     // Read as a text, an OpenDocument spreadsheet would lose the responses without a hand-in.
-    if (document->is_spreadsheet) return report(item, HandInStatus::Archive);
-    read_text(item, document->text);
+    if (document.is_spreadsheet) return report(item, HandInStatus::Archive);
+    read_text(item, document.text);
 }
 
 void DownloadReader::queue_entries(const Item& item, const ZipReader& archive) {
@@ -369,7 +369,9 @@ bool DownloadReader::read_metadata(const Item& item, std::string_view text) {
         refuse(item);
         return true;
     }
-    if (outcome == GradescopeMetadata::Outcome::Malformed && !found.empty()) report(item, HandInStatus::Unreadable);
+    // A student may have given this name to a hand-in.
+    const bool is_damaged = outcome == GradescopeMetadata::Outcome::Malformed && !contains_hand_in(text);
+    if (is_damaged) report(item, HandInStatus::Unreadable);
     for (const auto& [name, accounts] : found) {
         if (!charge(item, {.rows = accounts.size()})) break;
         const Item folder{item.file.substr(0, item.file.rfind('/') + 1) + name,
@@ -377,7 +379,7 @@ bool DownloadReader::read_metadata(const Item& item, std::string_view text) {
         download_.submitters[folder.path] = accounts;
         note_folder(folder);
     }
-    return !found.empty();
+    return is_damaged || !found.empty();
 }
 
 // Adds the rows for these records of a table. Each record is one student's, so one that holds too much does not keep

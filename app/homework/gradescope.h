@@ -8,7 +8,7 @@ namespace app {
 struct GradescopeMetadata {
     enum class Outcome : std::uint8_t {
         Read,
-        Malformed, // `submitters` has those before the syntax error
+        Malformed, // `submitters` may have some of those before the error
         TooLarge,  // it has too many submitters, or is nested too deeply; ignore `submitters`
     };
     Submitters submitters = {}; // by the names of the folders beside the file

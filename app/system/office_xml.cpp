@@ -92,7 +92,7 @@ std::optional<std::vector<std::string>> read_shared_strings(std::string xml) {
     pugi::xml_document document;
     if (!parse_xml(document, xml)) return std::nullopt;
     std::vector<std::string> strings;
-    walk_xml(document, [&](pugi::xml_node node) {
+    walk_xml(document.root(), [&](pugi::xml_node node) {
         if (local_name(node) != "si") return true;
         if (strings.size() <= kMaxSheetCells) strings.push_back(xlsx_text(node));
         return false;
@@ -109,7 +109,7 @@ std::optional<Sheet> read_xlsx_sheet(std::string xml, const std::vector<std::str
     Sheet::Record record;
     std::size_t cells = 0;
     std::size_t bytes = 0;
-    walk_xml(document, [&](pugi::xml_node node) {
+    walk_xml(document.root(), [&](pugi::xml_node node) {
         if (sheet.is_cut_off) return false;
         if (local_name(node) == "row") {
             cells += record.cells.size();
@@ -127,11 +127,10 @@ std::optional<Sheet> read_xlsx_sheet(std::string xml, const std::vector<std::str
     return sheet;
 }
 
-std::optional<DocumentText> read_document_text(std::string xml) {
+DocumentText read_document_text(std::string xml) {
     pugi::xml_document document;
-    if (!parse_xml(document, xml)) return std::nullopt;
-    DocumentText result;
-    walk_xml(document, [&](pugi::xml_node node) {
+    DocumentText result{.is_malformed = !parse_xml(document, xml)};
+    walk_xml(document.root(), [&](pugi::xml_node node) {
         const std::string_view name = local_name(node);
         result.text += name == "noBreakHyphen" ? "-" : node.value();
         if (name == "spreadsheet") result.is_spreadsheet = true;

@@ -308,14 +308,15 @@ class Marking(unittest.TestCase):
                          [(2, "山田 太郎", 8), (3, "Ann <Lee>", 8), (4, "Bo O'Neil", 8)])
 
     def test_odd_xml_is_neither_expanded_nor_fatal(self):
-        documents = {"cut": f"<w:p><w:t>{LINE[1]}", "deep": "<a>" * 500_000 + LINE[2] + "</a>" * 500_000,
+        documents = {"cut": "<w:p><w:t>Here:</w:t><", "open": f"<w:t>{LINE[1]}</w:t><w:p>",
+                     "deep": "<a>" * 500_000 + LINE[2] + "</a>" * 500_000,
                      "entity": f'<!DOCTYPE a [<!ENTITY line "{LINE[3]}">]><a>&line;</a>',
                      "hyphens": "<w:t>" + LINE[4].replace("-", "</w:t><w:noBreakHyphen/><w:t>") + "</w:t>"}
         write({f"{name}.docx": packed({"word/document.xml": xml}) for name, xml in documents.items()})
         write({"cut.xlsx": workbook([LINE[1]], ["<c>"])})
         self.assertEqual(sorted(self.rows("status file", *os.listdir())), [
-            ("marked", "deep.docx"), ("marked", "hyphens.docx"), ("no_answers", "entity.docx"),
-            ("unreadable", "cut.docx"), ("unreadable", "cut.xlsx")])
+            ("marked", "deep.docx"), ("marked", "hyphens.docx"), ("marked", "open.docx"),
+            ("no_answers", "entity.docx"), ("unreadable", "cut.docx"), ("unreadable", "cut.xlsx")])
 
     def test_student_numbers_that_a_workbook_stores_as_floating_point_match_the_gradebook(self):
         rows = [shared(0), "<c><v>2.0261234E7</v></c>" + shared(1), '<c t="n"><v>654321.0</v></c>' + shared(2),
@@ -569,6 +570,8 @@ class Marking(unittest.TestCase):
         self.assertEqual(self.rows("name id", "."), [("José", "1"), ("Maria Garcia", "2")])
         write({"submission_metadata.yml": metadata + "c: 'cut off"})
         self.assertEqual(self.rows("id status", "."), [("1", "marked"), ("2", "marked"), (None, "unreadable")])
+        write({"submission_metadata.yml": metadata.replace("Maria", "María").encode("cp1252")})
+        self.assertIn(("unreadable",), self.rows("status", "."))
 
     def test_gradescopes_results_hide_the_points_until_they_are_published(self):
         write({"submission/a.txt": LINE[1], "b.txt": LINE[2],
