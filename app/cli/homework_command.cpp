@@ -98,12 +98,12 @@ std::string undecoded_table_message(const HomeworkOptions& options) {
 }
 
 void report_undecoded_tables(const HomeworkOptions& options, const Marking& marking) {
-    for (const auto& [path, table] : marking.legacy_tables()) {
+    for (const auto& [key, table] : marking.legacy_tables()) {
         if (table.is_decoded) continue;
         const std::string note =
             fmt::format("{}: {}; its hand-ins are marked, but its names and headers beyond ASCII are not used",
                         table.line, undecoded_table_message(options));
-        report_notes(path, std::array{note});
+        report_notes(table.path, std::array{note});
     }
 }
 
@@ -294,6 +294,8 @@ int mark(const HomeworkOptions& options, const Assignment& assignment, const Lan
     marking.add(DownloadReader(options.files, own_files, options.encoding));
     finish_marking(marking); // without an assignment, this only reads the files
     if (!options.gradebook.empty()) {
+        if (const LegacyTable* table = marking.find_undecoded_table())
+            return report_bad_input(table->path, table->line, undecoded_table_message(options));
         if (const int code = add_gradebook(options, marking); code != kExitSuccess) return code;
     }
     marking.set_assignment(assignment);

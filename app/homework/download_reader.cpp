@@ -5,6 +5,7 @@
 #include "app/homework/gradescope.h"
 #include "app/system/file_system.h"
 #include "app/system/office_xml.h"
+#include "app/system/text_hash.h"
 #include "raft/core/join.h"
 #include "raft/file/text/text_encoding.h"
 #include "raft/file/text/typed_text.h"
@@ -136,10 +137,10 @@ DownloadReader::DownloadReader(std::span<const std::string> paths, std::span<con
     }
 }
 
-Download DownloadReader::read_again(const std::string& path, const LegacyTable& table, const LegacyEncoding& encoding) {
+Download DownloadReader::read_again(const LegacyTable& table, const LegacyEncoding& encoding) {
     DownloadReader reader({}, {}, &encoding);
     const int depth = table.is_gradebook ? 0 : 1; // only a file at depth 0 can be the gradebook
-    reader.read_contents({.file = table.file, .path = path, .depth = depth, .budget = reader.download_budget_},
+    reader.read_contents({.file = table.file, .path = table.path, .depth = depth, .budget = reader.download_budget_},
                          table.bytes);
     return std::move(reader.download_);
 }
@@ -344,13 +345,29 @@ void DownloadReader::read_contents(Item item, std::string bytes) {
 bool DownloadReader::read_csv_file(const Item& item, const std::string& bytes) {
     const Sheet sheet = read_csv(bytes, encoding_, max_sheet_size(*item.budget));
     if (!charge_sheet(item, sheet)) return true;
+    // UTF-16 without its byte-order mark passes for UTF-8, but its cells are garbled.
+    if (!sheet.records.empty() && record_text(sheet.records.front()).find('\0') != std::string::npos) {
+        if (!item.is_of_one_student) report(item, HandInStatus::Unreadable);
+        return false;
+    }
+    const std::size_t first_row = download_.rows.size();
     const bool is_table = !breaks_hand_ins(sheet, bytes) || Gradebook::recognize(sheet, item.file);
     if (!is_table || !read_sheet(item, sheet)) return false;
     // No name is taken from a student's own file, so its encoding does not matter.
     if (sheet.legacy_line.empty() || item.is_of_one_student) return true;
-    const bool is_gradebook = item.depth == 0 && download_.gradebook && download_.gradebook->file() == item.file;
-    download_.legacy_tables[item.path] = {
-        item.file, bytes, sheet.legacy_line, sample_cells(bytes), encoding_, sheet.is_decoded, is_gradebook};
+
+    const std::uint64_t key = hash_of_text(hash_of_text(0, item.path), bytes);
+    for (HandInRow& row : std::span(download_.rows).subspan(first_row))
+        row.legacy_table = key;
+    download_.legacy_tables[key] = {
+        .file = item.file,
+        .path = item.path,
+        .bytes = bytes,
+        .line = sheet.legacy_line,
+        .samples = sample_cells(bytes),
+        .encoding = encoding_,
+        .is_decoded = sheet.is_decoded,
+        .is_gradebook = item.depth == 0 && download_.gradebook && download_.gradebook->file() == item.file};
     return true;
 }
 

@@ -12,6 +12,7 @@ namespace app {
 // A form or gradebook whose CSV file is not in Unicode. It is kept, so that it can be read again in another encoding.
 struct LegacyTable {
     std::string file; // as in HandInRow
+    std::string path;
     std::string bytes;
     std::string line;                         // see Sheet::legacy_line
     std::vector<std::string> samples;         // see sample_cells()
@@ -23,8 +24,9 @@ struct LegacyTable {
 struct Download {
     std::vector<HandInRow> rows; // not marked yet, and without the accounts of their paths
     Submitters submitters;
-    std::optional<Gradebook> gradebook;                    // only a file that the teacher has chosen can be one
-    std::map<std::string, LegacyTable> legacy_tables = {}; // by HandInRow::path
+    std::optional<Gradebook> gradebook; // only a file that the teacher has chosen can be one
+    // By a hash of path and bytes. In a browser, different files can have the same path.
+    std::map<std::uint64_t, LegacyTable> legacy_tables = {};
 };
 
 // Reads one file at a time and keeps only its hand-ins. Whatever it cannot read gets a row that says so.
@@ -35,7 +37,7 @@ class DownloadReader {
                             const LegacyEncoding* encoding = nullptr);
 
     // Reads a table of an earlier download in this encoding.
-    static Download read_again(const std::string& path, const LegacyTable& table, const LegacyEncoding& encoding);
+    static Download read_again(const LegacyTable& table, const LegacyEncoding& encoding);
 
     bool is_done() const { return pending_.empty(); }
     void read_next();

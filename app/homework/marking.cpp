@@ -17,6 +17,15 @@ std::string origin_key(const HandInRow& row) {
     return row.path + ':' + std::to_string(row.line) + ':' + row.identity() + write_hand_in(row.hand_in);
 }
 
+// Returns the line and the hand-in of each response to a form that has one.
+std::set<std::string> responses_among(std::span<const HandInRow> rows) {
+    std::set<std::string> responses;
+    for (const HandInRow& row : rows) {
+        if (row.line != 0 && row.has_hand_in()) responses.insert(std::to_string(row.line) + ':' + hand_in_hash(row));
+    }
+    return responses;
+}
+
 // Returns the indexes of the rows: first those that need attention, then the missing students, then the rest.
 std::vector<std::size_t> by_urgency(std::span<const HandInRow> rows) {
     enum class Urgency { NeedsAttention, Missing, None };
@@ -136,20 +145,35 @@ void Marking::add(DownloadReader reader) {
     invalidate();
 }
 
-// A table in a legacy encoding may come again, decoded differently or saved as UTF-8. Its rows then have other names.
+// A table in a legacy encoding may come again: decoded differently, or saved as UTF-8. Its rows then have other names,
+// so the earlier ones must go.
 void Marking::remove_tables_replaced_by(const Download& download) {
+    if (received_.legacy_tables.empty()) return;
+    const std::set<std::string> new_responses = responses_among(download.rows);
     std::erase_if(received_.legacy_tables, [&](const auto& entry) {
-        const auto& [path, table] = entry;
-        if (std::ranges::count(download.rows, path, &HandInRow::path) == 0)
-            return table.is_gradebook && download.gradebook.has_value();
-        std::erase_if(received_.rows, [&](const HandInRow& row) { return row.path == entry.first; });
-        marked_count_ = 0;
-        return true;
+        const auto is_its_row = [&](const HandInRow& row) { return row.legacy_table == entry.first; };
+        std::vector<HandInRow> its_rows;
+        std::ranges::copy_if(received_.rows, std::back_inserter(its_rows), is_its_row);
+        const std::set<std::string> responses = responses_among(its_rows);
+        const bool comes_again = download.legacy_tables.contains(entry.first) ||
+                                 (!responses.empty() && std::ranges::includes(new_responses, responses));
+        if (comes_again) {
+            std::erase_if(received_.rows, is_its_row);
+            marked_count_ = 0;
+        }
+        return comes_again || (entry.second.is_gradebook && download.gradebook.has_value());
     });
 }
 
-void Marking::choose_encoding(const std::string& path, const LegacyEncoding& encoding) {
-    add(DownloadReader::read_again(path, received_.legacy_tables.at(path), encoding));
+const LegacyTable* Marking::find_undecoded_table() const {
+    for (const auto& [key, table] : received_.legacy_tables) {
+        if (!table.is_decoded) return &table;
+    }
+    return nullptr;
+}
+
+void Marking::choose_encoding(std::uint64_t table, const LegacyEncoding& encoding) {
+    add(DownloadReader::read_again(received_.legacy_tables.at(table), encoding));
 }
 
 void Marking::add(Download download) {

@@ -27,9 +27,12 @@ class Marking {
     // Brings back what the last clear() has removed. What has been added since then stays.
     void undo_clear();
     bool can_undo_clear() const { return cleared_.has_value(); }
-    const std::map<std::string, LegacyTable>& legacy_tables() const { return received_.legacy_tables; }
+    const std::map<std::uint64_t, LegacyTable>& legacy_tables() const { return received_.legacy_tables; }
+    // Returns nullptr if all are decoded. Until then, rows may lack the accounts by which a gradebook finds its
+    // students.
+    const LegacyTable* find_undecoded_table() const;
     // Reads one of these tables again.
-    void choose_encoding(const std::string& path, const LegacyEncoding& encoding);
+    void choose_encoding(std::uint64_t table, const LegacyEncoding& encoding);
     // Chooses the column for the grades: one of Gradebook::assignments(), or an empty string for a new column.
     void choose_column(std::string header);
     // A grade in the gradebook that differs from the mark may be the teacher's correction, so it stays unless this asks
@@ -51,7 +54,9 @@ class Marking {
 
     const Assignment* assignment() const { return assignment_ ? &*assignment_ : nullptr; }
     const Gradebook* gradebook() const { return received_.gradebook ? &*received_.gradebook : nullptr; }
-    bool can_fill_gradebook() const { return gradebook() != nullptr && !gradebook()->problem(); }
+    bool can_fill_gradebook() const {
+        return gradebook() != nullptr && !gradebook()->problem() && find_undecoded_table() == nullptr;
+    }
 
     // The results are empty while is_busy() is true, and if there is no assignment.
     struct Results {

@@ -209,6 +209,15 @@ class Marking(unittest.TestCase):
         self.assertEqual(self.rows("total", "."), [(8,)] * 3)
         self.assertEqual(self.mark(".").stderr, "")
 
+    def test_a_form_that_is_not_decoded_gives_no_grade_to_the_name_in_a_copied_hand_in(self):
+        form = f"Name,Answers\nJörg,{LINE[1]}\n"
+        write({"form.csv": form.encode("cp1252"), "book.csv": "Student,ID,Section\nJörg,501,A\nStudent 1,502,A\n"})
+        self.assertRegex(self.mark("form.csv", "--gradebook", "book.csv", code=2).stderr, "form.csv: line 2: .*ambiguous")
+        self.assertEqual(self.grades("form.csv", "--gradebook", "book.csv", "--encoding", "cp1252", column=3),
+                         ["8.00", ""])
+        write({"form.csv": form.encode("utf-16-le")})
+        self.assertEqual(self.rows("name status", "form.csv"), [(None, "marked"), (None, "unreadable")])
+
     def test_a_gradebook_is_filled_only_if_it_can_be_decoded(self):
         text = "Student,ID,SIS Login ID,Section\nMüller,501,s1@example.org,Aß\n"
         write({"form.csv": f"Email,Answers\ns1@example.org,{LINE[1]}\n", "book.csv": text.encode("cp1252")})
@@ -335,7 +344,7 @@ class Marking(unittest.TestCase):
         for names in (["Émilie Lefèvre", "王伟", "Jörg Müller"], ["René Lefèvre", "王伟", "José García"]):
             write({"form.csv": ("Name,Answers\n" + "".join(f"{name},{LINE[1]}\n" for name in names)).encode("gb18030")})
             self.assertEqual(sorted(self.rows("line name", "form.csv", "--encoding", "gb18030")),
-                         list(enumerate(names, 2)))
+                             list(enumerate(names, 2)))
 
     def test_a_folder_and_a_file_without_permission_get_rows(self):
         write({moodle(1): LINE[1], moodle(2): LINE[2]})

@@ -73,6 +73,7 @@ struct HandInRow {
     std::string platform_status = {}; // for PlatformStatus, in the platform's words
     std::uint32_t upload_time = 0;    // higher for a later upload; 0 if it is unknown
     bool is_anonymous = false;        // the platform hides the student's name from the teacher
+    std::uint64_t legacy_table = 0;   // the key in Download::legacy_tables of its file, or 0
 
     std::string place() const { return line == 0 ? file : file + ':' + std::to_string(line); }
     bool has_hand_in() const { return !hand_in.student.empty(); }

@@ -25,7 +25,7 @@ std::string encoding_text(const LegacyTable& table, const render::Catalog& catal
     return catalog.fill(table.is_decoded ? "marks.encoding_chosen" : undecoded, {{"file", table.file}});
 }
 
-void draw_encoding_choice(const PageContext& context, const std::string& path, const LegacyTable& table) {
+void draw_encoding_choice(const PageContext& context, std::uint64_t key, const LegacyTable& table) {
     const Style& style = context.style;
     text_wrapped(encoding_text(table, style.catalog), style.theme.text);
     const auto chosen = table.is_decoded ? encoding_label(table, *table.encoding, style.catalog) : std::nullopt;
@@ -35,7 +35,7 @@ void draw_encoding_choice(const PageContext& context, const std::string& path, c
     for (const LegacyEncoding& encoding : kLegacyEncodings) {
         const std::optional<std::string> label = encoding_label(table, encoding, style.catalog);
         if (label && combo_item(*label + "###" + std::string(encoding.name), &encoding == table.encoding))
-            context.actions.emplace_back(ChooseEncoding{{}, path, &encoding});
+            context.actions.emplace_back(ChooseEncoding{{}, key, &encoding});
     }
     end_combo();
 }
@@ -45,7 +45,7 @@ void draw_encoding_choice(const PageContext& context, const std::string& path, c
 void draw_encoding_choices(const PageContext& context, const Marking& marking) {
     const render::Theme& theme = context.style.theme;
     for (const auto& entry : marking.legacy_tables()) {
-        ImGui::PushID(entry.first.c_str());
+        ImGui::PushID(std::to_string(entry.first).c_str());
         tinted_box(context.style, entry.second.is_decoded ? theme.follower : theme.candidate,
                    [&] { draw_encoding_choice(context, entry.first, entry.second); });
         ImGui::PopID();
@@ -54,7 +54,7 @@ void draw_encoding_choices(const PageContext& context, const Marking& marking) {
 
 std::string spoken_encoding_choices(const Marking& marking, const render::Catalog& catalog) {
     std::string text;
-    for (const auto& [path, table] : marking.legacy_tables()) {
+    for (const auto& [key, table] : marking.legacy_tables()) {
         if (!table.is_decoded) text += encoding_text(table, catalog) + ' ';
     }
     return text;

@@ -7,7 +7,7 @@
 namespace app {
 
 struct ChooseEncoding : ScreenAction {
-    std::string path; // a key of Marking::legacy_tables()
+    std::uint64_t table = 0; // a key of Marking::legacy_tables()
     const LegacyEncoding* encoding = nullptr;
 };
 

@@ -99,7 +99,7 @@ void draw_gradebook_input(const PageContext& context, const Marking& marking) {
     const Gradebook* book = marking.gradebook();
     if (book == nullptr) {
         checklist_line(style, CheckMark::Open, style.text("marks.needs_gradebook"));
-    } else if (!book->is_decoded()) {
+    } else if (marking.find_undecoded_table() != nullptr) {
         checklist_line(style, CheckMark::Open, style.text("marks.gradebook_needs_encoding"));
     } else if (book->problem()) {
         check_mark(style, CheckMark::Open);
@@ -171,7 +171,7 @@ bool MarksScreen::handle(const Action& action, Actions& consequences) {
     } else if (const auto* column = action.get_if<ChooseGradeColumn>()) {
         job_.change_marking().choose_column(column->header);
     } else if (const auto* choice = action.get_if<ChooseEncoding>()) {
-        job_.change_marking().choose_encoding(choice->path, *choice->encoding);
+        job_.change_marking().choose_encoding(choice->table, *choice->encoding);
     } else if (const auto* request = action.get_if<ReplaceGrades>()) {
         job_.change_marking().set_replaces_grades(request->replaces);
     } else if (action.is<TextFileSaved>()) {

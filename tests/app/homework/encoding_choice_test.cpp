@@ -13,8 +13,8 @@ class EncodingChoice : public testing::Test {
 
     void SetUp() override { ui.apply(app::OpenFile{teacher_copy()}); }
 
-    void add_form(std::string_view name) {
-        const std::string line = app::write_hand_in(perfect_hand_in(assignment_in(teacher_copy()), "김민준"));
+    void add_form(std::string_view name, const std::string& student = "김민준") {
+        const std::string line = app::write_hand_in(perfect_hand_in(assignment_in(teacher_copy()), student));
         open_as_file(ui, "form.csv", "Name,Answers\n" + std::string(name) + ',' + line + '\n');
     }
 
@@ -57,6 +57,24 @@ TEST_F(EncodingChoice, ends_when_the_file_comes_again_as_utf8) {
     add_form("김민준");
     EXPECT_THAT(names(), testing::ElementsAre("김민준"));
     EXPECT_FALSE(ui.exists("encoding"));
+}
+
+TEST_F(EncodingChoice, keeps_another_form_of_the_same_name) {
+    add_form(kInEucKr);
+    wait_until_idle(ui);
+    choose("euc-kr");
+    add_form("Jos\xE9", "José");
+    EXPECT_THAT(names(), testing::UnorderedElementsAre("김민준", ""));
+    EXPECT_EQ(marking().legacy_tables().size(), 2U);
+}
+
+TEST_F(EncodingChoice, of_a_form_holds_back_the_gradebook) {
+    add_form(kInEucKr);
+    wait_until_idle(ui);
+    open_as_file(ui, "book.csv", "Student,ID,Section\n김민준,501,A\n");
+    EXPECT_FALSE(marking().can_fill_gradebook());
+    choose("euc-kr");
+    EXPECT_TRUE(marking().can_fill_gradebook());
 }
 
 TEST_F(EncodingChoice, comes_before_a_gradebook_is_filled) {
