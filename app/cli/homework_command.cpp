@@ -77,12 +77,18 @@ void guard_marks(const HomeworkOptions& options, const Languages& languages) {
                    .force = options.force});
 }
 
-// It also accepts the number of the code page, as in "cp1252".
+// It also accepts the number of the code page, and some other usual names. UTF-8 needs no encoding, and gives nullptr.
 const LegacyEncoding* as_encoding(const Argument& argument) {
+    constexpr auto kOtherNames = std::to_array<std::pair<std::string_view, std::string_view>>(
+        {{"shift-jis", "shift_jis"}, {"gb2312", "gbk"}, {"latin1", "windows-1252"}, {"iso-8859-1", "windows-1252"}});
     std::string name = file::normalize_name(argument.text);
-    if (name == "shift-jis") name = "shift_jis";
+    if (name == "utf-8") return nullptr;
+    for (const auto& [other, own] : kOtherNames) {
+        if (name == other) name = own;
+    }
     for (const LegacyEncoding& encoding : kLegacyEncodings) {
-        if (name == encoding.name || name == fmt::format("cp{}", encoding.code_page)) return &encoding;
+        const std::string number = std::to_string(encoding.code_page);
+        if (name == encoding.name || name == number || name == "cp" + number) return &encoding;
     }
     argument.reject("one of " + raft::join(kLegacyEncodings, ", ", &LegacyEncoding::name));
 }
@@ -90,19 +96,22 @@ const LegacyEncoding* as_encoding(const Argument& argument) {
 // Says why a table was not decoded, and what to do.
 std::string undecoded_table_message(const HomeworkOptions& options) {
     const std::string cause = options.encoding == nullptr
-                                  ? "is not UTF-8, and any other encoding is ambiguous"
+                                  ? "is not UTF-8, so its encoding is ambiguous"
                                   : fmt::format("is neither UTF-8 nor {}", options.encoding->name);
     return cause +
            ", expected the file to be saved as \"CSV UTF-8\", or --encoding with a name such as windows-1252, gbk or "
            "euc-kr";
 }
 
-void report_undecoded_tables(const HomeworkOptions& options, const Marking& marking) {
+// Most bytes are valid in the wrong encoding too, so the teacher gets to see some names.
+void report_legacy_tables(const HomeworkOptions& options, const Marking& marking) {
     for (const auto& [key, table] : marking.legacy_tables()) {
-        if (table.is_decoded) continue;
+        const EncodingPreview* preview = table.chosen_preview();
         const std::string note =
-            fmt::format("{}: {}; its hand-ins are marked, but its names and headers beyond ASCII are not used",
-                        table.line, undecoded_table_message(options));
+            preview != nullptr
+                ? fmt::format("read as {}, it has {}", preview->encoding->name, preview->names)
+                : fmt::format("{}: {}; its hand-ins are marked, but its names and headers beyond ASCII are not used",
+                              table.line, undecoded_table_message(options));
         report_notes(table.path, std::array{note});
     }
 }
@@ -307,8 +316,8 @@ int mark(const HomeworkOptions& options, const Assignment& assignment, const Lan
         return report_bad_input(options.gradebook, *marking.gradebook()->problem());
     if (!options.gradescope.empty() && !is_one_submission(marking))
         throw OptionError{"--gradescope", "is given the work of several students, expected one submission"};
+    report_legacy_tables(options, marking);
     if (earlier) keep_corrections(options, *earlier, marking);
-    report_undecoded_tables(options, marking);
     return write_marks(options, marking, languages.get(options.language));
 }
 

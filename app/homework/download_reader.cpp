@@ -111,6 +111,11 @@ FormLayout form_layout_of(const Sheet& sheet) {
 
 } // namespace
 
+const EncodingPreview* LegacyTable::chosen_preview() const {
+    const auto found = std::ranges::find(previews, encoding, &EncodingPreview::encoding);
+    return is_decoded && found != previews.end() ? &*found : nullptr;
+}
+
 DownloadReader::Item DownloadReader::Item::child(const std::string& name) const {
     return {.file = file + '/' + name,
             .path = path + '/' + name,
@@ -364,7 +369,7 @@ bool DownloadReader::read_csv_file(const Item& item, const std::string& bytes) {
         .path = item.path,
         .bytes = bytes,
         .line = sheet.legacy_line,
-        .samples = sample_cells(bytes),
+        .previews = preview_encodings(bytes),
         .encoding = encoding_,
         .is_decoded = sheet.is_decoded,
         .is_gradebook = item.depth == 0 && download_.gradebook && download_.gradebook->file() == item.file};

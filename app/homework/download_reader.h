@@ -14,11 +14,14 @@ struct LegacyTable {
     std::string file; // as in HandInRow
     std::string path;
     std::string bytes;
-    std::string line;                         // see Sheet::legacy_line
-    std::vector<std::string> samples;         // see sample_cells()
+    std::string line; // see Sheet::legacy_line
+    std::vector<EncodingPreview> previews;
     const LegacyEncoding* encoding = nullptr; // the one that was named, if any
     bool is_decoded = false;                  // false: its hand-ins were read, but no names beyond ASCII
     bool is_gradebook = false;                // it is Download::gradebook
+
+    // Returns nullptr unless it is decoded.
+    const EncodingPreview* chosen_preview() const;
 };
 
 struct Download {

@@ -1,9 +1,10 @@
 #include "app/homework/marking.h"
-#include "app/system/text_hash.h"
 
 #include <algorithm>
 #include <iterator>
 #include <utility>
+
+#include "app/system/text_hash.h"
 
 namespace app {
 namespace {
@@ -176,6 +177,17 @@ void Marking::choose_encoding(std::uint64_t table, const LegacyEncoding& encodin
     add(DownloadReader::read_again(received_.legacy_tables.at(table), encoding));
 }
 
+// A table that is added a second time keeps the encoding that the teacher has chosen.
+void Marking::add_keeping_encodings(Download download) {
+    std::map<std::uint64_t, const LegacyEncoding*> chosen;
+    for (const auto& [key, table] : legacy_tables()) {
+        if (table.is_decoded && download.legacy_tables.contains(key)) chosen[key] = table.encoding;
+    }
+    add(std::move(download));
+    for (const auto& [key, encoding] : chosen)
+        choose_encoding(key, *encoding);
+}
+
 void Marking::add(Download download) {
     remove_tables_replaced_by(download);
     received_.legacy_tables.merge(download.legacy_tables);
@@ -213,7 +225,7 @@ void Marking::step() {
     if (!readers_.empty()) {
         DownloadReader& reader = readers_.front();
         if (reader.is_done()) {
-            add(std::move(reader.download()));
+            add_keeping_encodings(std::move(reader.download()));
             readers_.pop_front();
         } else {
             reader.read_next();
@@ -268,6 +280,9 @@ void Marking::identify_students(std::vector<HandInRow>& rows) {
     if (can_fill_gradebook()) gradebook()->match(rows);
     number_anonymous_files(rows);
     for (HandInRow& row : rows) {
+        const auto table = legacy_tables().find(row.legacy_table);
+        if (table != legacy_tables().end() && !table->second.is_decoded && row.account.id.empty())
+            row.flags.insert(HandInFlag::UnknownEncoding);
         if (has_other_name(row)) row.flags.insert(HandInFlag::OtherName);
         if (!row.platform_status.empty()) row.flags.insert(HandInFlag::PlatformStatus);
     }

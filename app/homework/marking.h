@@ -89,6 +89,7 @@ class Marking {
     };
 
     void invalidate();
+    void add_keeping_encodings(Download download);
     void remove_tables_replaced_by(const Download& download);
     void identify_students(std::vector<HandInRow>& rows);
     void compare();

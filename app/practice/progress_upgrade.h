@@ -1,5 +1,4 @@
-// Adds to the practice progress what earlier versions did not store, so that no other code needs to know about them.
-// The next save stores the additions.
+// Adds to the practice progress what earlier versions did not store. The next save stores the additions.
 #pragma once
 
 #include <filesystem>

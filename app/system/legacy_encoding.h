@@ -3,7 +3,9 @@
 #pragma once
 
 #include <array>
+#include <string>
 #include <string_view>
+#include <vector>
 
 #include "app/system/os/system.h"
 
@@ -31,5 +33,14 @@ inline constexpr auto kLegacyEncodings = std::to_array<LegacyEncoding>({
     {"windows-1258", 1258},
     {"windows-874", 874},
 });
+
+struct EncodingPreview {
+    const LegacyEncoding* encoding = nullptr;
+    std::string names; // up to three cells as they would be read; names, if the file has any beyond ASCII
+};
+
+// Returns the encodings that a CSV file may have, in the order of kLegacyEncodings. It tests the first 64 KiB of the
+// cells beyond ASCII, so a larger file may still turn out to be invalid in one of them.
+std::vector<EncodingPreview> preview_encodings(std::string_view csv);
 
 } // namespace app

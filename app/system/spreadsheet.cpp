@@ -11,10 +11,6 @@
 namespace app {
 namespace {
 
-bool is_beyond_ascii(char byte) {
-    return static_cast<unsigned char>(byte) >= 0x80;
-}
-
 // Separators, quotes and line ends are the same in every legacy encoding, and are never part of another character. So a
 // file that cannot be decoded still has its cells, and those in ASCII are right: addresses, numbers and hand-ins.
 std::string decoded_csv(const std::string& bytes, const LegacyEncoding* encoding, Sheet& sheet) {
@@ -26,22 +22,8 @@ std::string decoded_csv(const std::string& bytes, const LegacyEncoding* encoding
     sheet.is_decoded = false;
     std::string text;
     for (const char& byte : bytes)
-        text += is_beyond_ascii(byte) ? kUndecodedByte : std::string_view(&byte, 1);
+        text += static_cast<unsigned char>(byte) >= 0x80 ? kUndecodedByte : std::string_view(&byte, 1);
     return text;
-}
-
-// Returns the commonest separator outside quotes, in the first line that has any.
-char separator_of(std::string_view text) {
-    constexpr std::string_view kSeparators = ",;\t";
-    std::string found;
-    bool is_quoted = false;
-    for (const char c : text) {
-        if (c == '"') is_quoted = !is_quoted;
-        if (is_quoted) continue;
-        if (c == '\n' && !found.empty()) break;
-        if (kSeparators.find(c) != std::string_view::npos) found += c;
-    }
-    return *std::ranges::max_element(kSeparators, {}, [&](char c) { return std::ranges::count(found, c); });
 }
 
 std::string quoted_cell(std::string_view text) {
@@ -68,6 +50,19 @@ void Sheet::update_size(std::size_t cells, std::size_t text_bytes, std::size_t m
     is_cut_off = cells > kMaxSheetCells || size > max_size;
 }
 
+char separator_of(std::string_view text) {
+    constexpr std::string_view kSeparators = ",;\t";
+    std::string found;
+    bool is_quoted = false;
+    for (const char c : text) {
+        if (c == '"') is_quoted = !is_quoted;
+        if (is_quoted) continue;
+        if (c == '\n' && !found.empty()) break;
+        if (kSeparators.find(c) != std::string_view::npos) found += c;
+    }
+    return *std::ranges::max_element(kSeparators, {}, [&](char c) { return std::ranges::count(found, c); });
+}
+
 Sheet read_csv(const std::string& bytes, const LegacyEncoding* encoding, std::size_t max_size) {
     Sheet sheet{.has_byte_order_mark = bytes.starts_with(kByteOrderMark)};
     const std::string decoded = decoded_csv(bytes, encoding, sheet);
@@ -87,38 +82,6 @@ Sheet read_csv(const std::string& bytes, const LegacyEncoding* encoding, std::si
         if (cell->ends_record) sheet.end_record(record);
     }
     return sheet;
-}
-
-// Names are short and have no digits. Unlike a status, they differ from row to row.
-std::vector<std::string> sample_cells(std::string_view bytes) {
-    constexpr std::size_t kMaxSamples = 3;
-    constexpr std::size_t kMaxNameBytes = 40;
-    constexpr std::size_t kMaxColumns = 64;
-    constexpr std::size_t kEnoughNames = 20;
-    std::vector<std::vector<std::string>> names(kMaxColumns); // distinct ones, by column
-    std::string other;                                        // the shortest cell beyond ASCII
-    file::CsvSplitter splitter(bytes, separator_of(bytes));
-    std::size_t column = 0;
-    bool is_header = true;
-    while (std::optional<file::CsvCell> cell = splitter.next()) {
-        const std::string& text = cell->text;
-        if (std::ranges::any_of(text, is_beyond_ascii)) {
-            if (other.empty() || text.size() < other.size()) other = text;
-            const bool may_be_name = !is_header && column < kMaxColumns && text.size() <= kMaxNameBytes &&
-                                     text.find_first_of("0123456789") == std::string::npos;
-            if (may_be_name && std::ranges::count(names[column], text) == 0) {
-                names[column].push_back(text);
-                if (names[column].size() == kEnoughNames) break;
-            }
-        }
-        column = cell->ends_record ? 0 : column + 1;
-        is_header = is_header && !cell->ends_record;
-    }
-    std::vector<std::string> samples =
-        std::ranges::max(names, {}, [](const auto& of_column) { return of_column.size(); });
-    if (samples.empty()) return {other};
-    samples.resize(std::min(samples.size(), kMaxSamples));
-    return samples;
 }
 
 std::optional<double> decimal_in(std::string_view cell) {

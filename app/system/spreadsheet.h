@@ -42,14 +42,13 @@ struct Sheet {
     void update_size(std::size_t cells, std::size_t text_bytes, std::size_t max_size);
 };
 
-// Finds out whether commas, semicolons or tabs separate the cells. `encoding` may be null, and applies only to a file
+// Returns the commonest separator outside quotes, in the first line that has any. It is a comma, a semicolon or a tab.
+char separator_of(std::string_view text);
+
+// `encoding` may be null, and applies only to a file
 // that is neither UTF-8 nor UTF-16.
 Sheet read_csv(const std::string& bytes, const LegacyEncoding* encoding = nullptr,
                std::size_t max_size = kMaxSheetSize);
-
-// Returns up to three cells of a CSV file, not decoded, by which a person can recognize its encoding. They are names if
-// the file has any beyond ASCII.
-std::vector<std::string> sample_cells(std::string_view bytes);
 
 // Returns the number in the cell, if it has only digits and separators. The last point or comma is the decimal
 // separator, as in Canvas's importer.

@@ -22,7 +22,7 @@ truncate -s 65M huge.json
 refused "huge.json: reading: is too large, expected at most 64 MiB" run huge.json
 refused "/dev/zero: reading: is too large, expected at most 64 MiB" run /dev/zero
 printf '{"raftarium": 1, "name": "\xff"}' >latin.json
-refused "latin.json: line 1: is not UTF-8, and any other encoding is ambiguous" run latin.json
+refused "latin.json: line 1: is not UTF-8, so its encoding is ambiguous" run latin.json
 (printf '{"inputs":' && head -c 1000000 /dev/zero | tr '\0' '[') >deep.json
 refused "deep.json: inputs[0][0]" run deep.json
 

@@ -198,7 +198,7 @@ class Marking(unittest.TestCase):
             self.assertEqual(self.rows("name id total", "form.csv"), [(None, "s1@example.org", 8)])
             self.assertRegex(self.mark("form.csv").stderr, "form.csv: note: line 2: .*ambiguous.*--encoding")
             self.assertEqual(self.rows("name total", "form.csv", "--encoding", encoding), [(name, 8)])
-            self.assertEqual(self.mark("form.csv", "--encoding", encoding).stderr, "")
+            self.assertIn(f"it has {name}\n", self.mark("form.csv", "--encoding", encoding).stderr)
         write({"form.csv": f"Answers,Name\n{LINE[1]},Lê Lan".encode("cp1258")})
         self.assertEqual(self.rows("name", "form.csv", "--encoding", "windows-1258"), [("Lê Lan",)])
         self.assertIn("expected one of", self.mark("form.csv", "--encoding", "ebcdic", code=2).stderr)
@@ -212,9 +212,11 @@ class Marking(unittest.TestCase):
     def test_a_form_that_is_not_decoded_gives_no_grade_to_the_name_in_a_copied_hand_in(self):
         form = f"Name,Answers\nJörg,{LINE[1]}\n"
         write({"form.csv": form.encode("cp1252"), "book.csv": "Student,ID,Section\nJörg,501,A\nStudent 1,502,A\n"})
-        self.assertRegex(self.mark("form.csv", "--gradebook", "book.csv", code=2).stderr, "form.csv: line 2: .*ambiguous")
+        self.assertIn("form.csv: line 2: is not UTF-8", self.mark("form.csv", "--gradebook", "book.csv", code=2).stderr)
         self.assertEqual(self.grades("form.csv", "--gradebook", "book.csv", "--encoding", "cp1252", column=3),
                          ["8.00", ""])
+        write({"form.csv": f"{form}Zoë,{LINE[1]}\n".encode("cp1252")})
+        self.assertEqual(self.rows("total flags", "form.csv"), [(8, ["unknown_encoding"])] * 2)
         write({"form.csv": form.encode("utf-16-le")})
         self.assertEqual(self.rows("name status", "form.csv"), [(None, "marked"), (None, "unreadable")])
 

@@ -40,12 +40,12 @@ std::string contents_of(const HandInRow& row) {
     return write_hand_in({normalized_student(row.hand_in.student), "", row.hand_in.answers, row.hand_in.digests});
 }
 
-// Calls `visit` with the rows that have points, grouped by a key.
+// Calls `visit` with the rows that have points and can be compared, grouped by a key.
 void for_each_group(std::vector<HandInRow>& rows, std::string (*key_of)(const HandInRow&),
                     void (*visit)(std::span<HandInRow* const>)) {
     std::map<std::string, std::vector<HandInRow*>> groups;
     for (HandInRow& row : rows) {
-        if (!row.tasks.empty()) groups[key_of(row)].push_back(&row);
+        if (!row.tasks.empty() && !row.flags.contains(HandInFlag::UnknownEncoding)) groups[key_of(row)].push_back(&row);
     }
     for (const auto& [key, group] : groups)
         visit(group);
@@ -115,6 +115,7 @@ const std::string& HandInRow::student() const {
 }
 
 std::string HandInRow::identity() const {
+    if (flags.contains(HandInFlag::UnknownEncoding)) return path + ':' + std::to_string(line);
     return account.id.empty() ? name_key(student()) : account.key();
 }
 

@@ -42,20 +42,21 @@ inline constexpr std::array<std::string_view, 13> kHandInStatusNames{
 
 // Something about a hand-in that the teacher should look at. A flag costs no points.
 enum class HandInFlag : std::uint8_t {
-    Alike,          // another account has handed in the same name and answers
-    SameName,       // another account has handed in the same name, with other answers
-    OtherName,      // the typed name is not the account's
-    NotListed,      // the gradebook does not list the student
-    SameTasks,      // a foreign hand-in fits the tasks, so perhaps only the title was edited
-    GradeKept,      // the gradebook already has another grade, which stays
-    GradeReplaced,  // the same, but the teacher has asked to replace it
-    LaterFile,      // the hand-in counts because it was uploaded after the student's other ones
-    PlatformStatus, // the platform calls the submission late, a draft or the like
+    Alike,           // another account has handed in the same name and answers
+    SameName,        // another account has handed in the same name, with other answers
+    OtherName,       // the typed name is not the account's
+    NotListed,       // the gradebook does not list the student
+    SameTasks,       // a foreign hand-in fits the tasks, so perhaps only the title was edited
+    GradeKept,       // the gradebook already has another grade, which stays
+    GradeReplaced,   // the same, but the teacher has asked to replace it
+    LaterFile,       // the hand-in counts because it was uploaded after the student's other ones
+    PlatformStatus,  // the platform calls the submission late, a draft or the like
+    UnknownEncoding, // its table is not decoded, so its author is unknown, and it is compared with no other row
 };
 // In the order of HandInFlag.
-inline constexpr std::array<std::string_view, 9> kHandInFlagNames{"alike",          "same_name",  "other_name",
-                                                                  "not_listed",     "same_tasks", "grade_kept",
-                                                                  "grade_replaced", "later_file", "platform_status"};
+inline constexpr std::array<std::string_view, 10> kHandInFlagNames{
+    "alike",      "same_name",      "other_name", "not_listed",      "same_tasks",
+    "grade_kept", "grade_replaced", "later_file", "platform_status", "unknown_encoding"};
 
 struct HandInRow {
     std::string file = {};  // for display

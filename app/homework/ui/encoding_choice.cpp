@@ -6,18 +6,13 @@
 
 #include "app/framework/ui/rich_text.h"
 #include "app/framework/ui/widgets.h"
-#include "raft/core/join.h"
-#include "raft/file/text/problem.h"
 
 namespace app {
 namespace {
 
-// Returns "김민준, 이서연 · Korean (EUC-KR)", or nullopt if the samples are not valid in the encoding.
-std::optional<std::string> encoding_label(const LegacyTable& table, const LegacyEncoding& encoding,
-                                          const render::Catalog& catalog) {
-    const std::optional<std::string> names = os::from_code_page(raft::join(table.samples, ", "), encoding.code_page);
-    if (!names) return std::nullopt;
-    return file::printable(*names) + " · " + std::string(catalog.get("encoding." + std::string(encoding.name)));
+// Returns "김민준, 이서연 · Korean (EUC-KR)".
+std::string encoding_label(const EncodingPreview& preview, const render::Catalog& catalog) {
+    return preview.names + " · " + std::string(catalog.get("encoding." + std::string(preview.encoding->name)));
 }
 
 std::string encoding_text(const LegacyTable& table, const render::Catalog& catalog) {
@@ -28,14 +23,15 @@ std::string encoding_text(const LegacyTable& table, const render::Catalog& catal
 void draw_encoding_choice(const PageContext& context, std::uint64_t key, const LegacyTable& table) {
     const Style& style = context.style;
     text_wrapped(encoding_text(table, style.catalog), style.theme.text);
-    const auto chosen = table.is_decoded ? encoding_label(table, *table.encoding, style.catalog) : std::nullopt;
-    const std::string preview = chosen.value_or(std::string(style.text("marks.choose_encoding")));
-    if (!begin_combo(style, "###encoding", preview.c_str(), std::min(style.em * 36, ImGui::GetContentRegionAvail().x)))
+    const EncodingPreview* chosen = table.chosen_preview();
+    const std::string label =
+        chosen != nullptr ? encoding_label(*chosen, style.catalog) : std::string(style.text("marks.choose_encoding"));
+    if (!begin_combo(style, "###encoding", label.c_str(), std::min(style.em * 48, ImGui::GetContentRegionAvail().x)))
         return;
-    for (const LegacyEncoding& encoding : kLegacyEncodings) {
-        const std::optional<std::string> label = encoding_label(table, encoding, style.catalog);
-        if (label && combo_item(*label + "###" + std::string(encoding.name), &encoding == table.encoding))
-            context.actions.emplace_back(ChooseEncoding{{}, key, &encoding});
+    for (const EncodingPreview& preview : table.previews) {
+        if (combo_item(encoding_label(preview, style.catalog) + "###" + std::string(preview.encoding->name),
+                       &preview == chosen))
+            context.actions.emplace_back(ChooseEncoding{{}, key, preview.encoding});
     }
     end_combo();
 }

@@ -108,7 +108,7 @@ std::variant<std::string, Problem> decode_unicode(std::string bytes) {
     if (invalid_at == bytes.size()) return bytes;
     bytes.resize(invalid_at);
     return Problem{"line " + std::to_string(1 + std::ranges::count(bytes, '\n')),
-                   "is not UTF-8, and any other encoding is ambiguous, expected the file to be saved as UTF-8, "
+                   "is not UTF-8, so its encoding is ambiguous, expected the file to be saved as UTF-8, "
                    "which editors offer under \"Save as\""};
 }
 

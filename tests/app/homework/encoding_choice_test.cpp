@@ -51,6 +51,14 @@ TEST_F(EncodingChoice, gives_a_form_its_names_and_can_be_changed) {
     EXPECT_EQ(marking().rows().at(0).status, app::HandInStatus::Marked);
 }
 
+TEST_F(EncodingChoice, lasts_if_the_same_file_is_added_again) {
+    add_form(kInEucKr);
+    wait_until_idle(ui);
+    choose("euc-kr");
+    add_form(kInEucKr);
+    EXPECT_THAT(names(), testing::ElementsAre("김민준"));
+}
+
 TEST_F(EncodingChoice, ends_when_the_file_comes_again_as_utf8) {
     add_form(kInEucKr);
     ASSERT_EQ(marking().legacy_tables().size(), 1U);
@@ -86,10 +94,21 @@ TEST_F(EncodingChoice, comes_before_a_gradebook_is_filled) {
     EXPECT_THAT(marking().filled_gradebook("en"), testing::ContainsRegex("김민준,501,A,[1-9]"));
 }
 
-TEST(SampleCells, are_names_rather_than_headers_ids_or_statuses) {
-    EXPECT_THAT(app::sample_cells("\xC4;B;C\n\xE9 1;sp\xE4t;Jos\xE9\n\xE9 2;sp\xE4t;Zo\xEB\n\xE9 3;sp\xE4t;Ann\n"),
-                testing::ElementsAre("Jos\xE9", "Zo\xEB"));
-    EXPECT_THAT(app::sample_cells("Pr\xE9nom,B\nAnn,1\n"), testing::ElementsAre("Pr\xE9nom"));
+TEST(EncodingPreviews, show_names_rather_than_headers_ids_or_statuses) {
+    EXPECT_EQ(app::preview_encodings("\xC4;B;C\n\xE9 1;sp\xE4t;Jos\xE9\n\xE9 2;sp\xE4t;Zo\xEB\n\xE9 3;sp\xE4t;Ann\n")
+                  .at(0)
+                  .names,
+              "José, Zoë");
+    EXPECT_EQ(app::preview_encodings("Pr\xE9nom,B\nAnn,1\n").at(0).names, "Prénom");
+}
+
+TEST(EncodingPreviews, leave_out_an_encoding_in_which_another_cell_is_invalid) {
+    const auto has_gbk = [](std::string_view csv) {
+        return std::ranges::any_of(app::preview_encodings(csv),
+                                   [](const app::EncodingPreview& preview) { return preview.encoding->name == "gbk"; });
+    };
+    EXPECT_TRUE(has_gbk("Name,Remark\n\xCD\xF5\xCE\xB0,\n"));
+    EXPECT_FALSE(has_gbk("Name,Remark\n\xCD\xF5\xCE\xB0,1 caf\xE9\n"));
 }
 
 } // namespace

@@ -45,7 +45,7 @@ TEST(DecodeText, rejects_any_other_encoding_with_its_line_and_the_remedy) {
     // EUC-KR, Windows-1252, an overlong form and a surrogate.
     for (const std::string bytes : {"\xB1\xE8\xB9\xCE\xC1\xD8", "Premi\xE8re", "\xE0\x80\xAF", "\xED\xA0\x80"}) {
         const std::string message = decoded("{\n\"name\": \"" + bytes + "\"}");
-        EXPECT_TRUE(message.starts_with("line 2: is not UTF-8, and any other encoding is ambiguous")) << message;
+        EXPECT_TRUE(message.starts_with("line 2: is not UTF-8, so its encoding is ambiguous")) << message;
         EXPECT_NE(message.find("Save as"), std::string::npos);
     }
 }

@@ -1,0 +1,63 @@
+#include "app/system/legacy_encoding.h"
+
+#include <algorithm>
+
+#include "app/system/spreadsheet.h"
+#include "raft/core/join.h"
+#include "raft/file/text/csv_splitter.h"
+#include "raft/file/text/problem.h"
+
+namespace app {
+namespace {
+
+// The cells of a file that are not plain ASCII. They are not decoded.
+struct CellsBeyondAscii {
+    std::string all;                             // one in each line
+    std::vector<std::vector<std::string>> names; // by column: the distinct ones that may be names
+};
+
+CellsBeyondAscii cells_beyond_ascii(std::string_view csv) {
+    constexpr std::size_t kMaxBytes = std::size_t{64} << 10U;
+    constexpr std::size_t kMaxColumns = 64;
+    constexpr std::size_t kMaxNameBytes = 40;
+    constexpr std::size_t kMaxNames = 20;
+    CellsBeyondAscii cells;
+    cells.names.resize(kMaxColumns);
+    file::CsvSplitter splitter(csv, separator_of(csv));
+    std::size_t column = 0;
+    bool is_header = true;
+    for (auto cell = splitter.next(); cell && cells.all.size() < kMaxBytes; cell = splitter.next()) {
+        const std::string& text = cell->text;
+        if (std::ranges::any_of(text, [](unsigned char byte) { return byte >= 0x80; })) {
+            cells.all += text + '\n';
+            const bool may_be_name = !is_header && column < kMaxColumns && text.size() <= kMaxNameBytes &&
+                                     text.find_first_of("0123456789") == std::string::npos;
+            if (may_be_name && cells.names[column].size() < kMaxNames &&
+                std::ranges::count(cells.names[column], text) == 0)
+                cells.names[column].push_back(text);
+        }
+        column = cell->ends_record ? 0 : column + 1;
+        is_header = is_header && !cell->ends_record;
+    }
+    return cells;
+}
+
+} // namespace
+
+std::vector<EncodingPreview> preview_encodings(std::string_view csv) {
+    constexpr std::size_t kMaxShownNames = 3;
+    const CellsBeyondAscii cells = cells_beyond_ascii(csv);
+    // Unlike a status, names differ from row to row.
+    std::vector<std::string> shown = std::ranges::max(cells.names, {}, [](const auto& names) { return names.size(); });
+    shown.resize(std::min(shown.size(), kMaxShownNames));
+    if (shown.empty()) shown = {cells.all.substr(0, cells.all.find('\n'))};
+    std::vector<EncodingPreview> previews;
+    for (const LegacyEncoding& encoding : kLegacyEncodings) {
+        if (!os::from_code_page(cells.all, encoding.code_page)) continue;
+        const auto names = os::from_code_page(raft::join(shown, ", "), encoding.code_page);
+        previews.push_back({&encoding, file::printable(names.value_or(""))});
+    }
+    return previews;
+}
+
+} // namespace app
