@@ -34,6 +34,21 @@ def a_link_opens_a_challenge_and_dropped_homework_gets_the_marks_of_the_desktop(
 
 
 @test(link="#place=teach&lang=en")
+def a_workbook_is_read_and_the_encoding_of_a_form_is_chosen_by_its_names(page):
+    downloads = STORED.parents[1] / "program" / "downloads"
+    files = [STORED / "assignment.json", downloads / "korean.csv", downloads / "responses.xlsx"]
+    drop(page, {path.name: path.read_bytes() for path in files})
+    page.tells("korean.csv is not in UTF-8")
+    page.tells("Student 4: 8.")
+    control = """return [...document.querySelectorAll(`#mirror [role=${arguments[0]}]`)]
+        .find((node) => node.textContent.includes(arguments[1]))"""
+    for role, text in (("combobox", "Choose an encoding"), ("option", "김민준")):
+        page.until(lambda: page.ask(control, role, text), f"the page offers {text}")
+        page.ask(control + ".click()", role, text)
+    page.tells("Student 1 · 김민준")
+
+
+@test(link="#place=teach&lang=en")
 def the_browser_asks_before_it_leaves_a_page_with_hand_ins(page):
     may_leave = "return dispatchEvent(new Event('beforeunload', { cancelable: true }))"
     assert page.ask(may_leave)

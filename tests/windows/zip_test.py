@@ -126,6 +126,13 @@ def a_hand_in_is_found_behind_a_long_path_and_a_gbk_name(windows):
     assert (windows.documents / "feedback" / "学生_7_assignsubmission_file_feedback.html").exists()
 
 
+def a_workbook_and_a_form_in_a_named_encoding_are_read(windows):
+    downloads = STORED.parent / "program" / "downloads"
+    done = windows.run("mark", STORED / "practice" / "assignment.json", "korean.csv", "responses.xlsx", "--json",
+                       "--encoding", "euc-kr", folder=downloads)
+    assert {"김민준", "Student 4"} <= {row["student"] for row in json.loads(done.stdout)}
+
+
 def stored_trials_are_the_same_on_several_threads(windows):
     done = windows.run("lab", "timeouts", "--nodes", "3,5", "--trials", "5", "--threads", "3", "--csv", "-")
     assert done.stdout == (STORED / "lab-warm-up" / "trials" / "timeouts.csv").read_bytes()
@@ -270,6 +277,7 @@ def main():
     tests = [the_command_line_reads_and_writes_files, wildcards_work_in_every_part_of_a_path,
              a_locked_file_is_said_to_be_open_in_another_program, the_licence_texts_are_complete,
              a_hand_in_is_found_behind_a_long_path_and_a_gbk_name, stored_homework_gets_the_same_marks,
+             a_workbook_and_a_form_in_a_named_encoding_are_read,
              stored_trials_are_the_same_on_several_threads, every_stored_run_ends_in_the_same_state,
              a_lesson_is_saved_as_a_web_page]
     if isinstance(windows, Wine):

@@ -1,0 +1,93 @@
+"""raftarium mark guesses no encoding, and reads XML and YAML by their standards."""
+
+import os
+import pathlib
+import unittest
+
+from homework import LINE, MarkCommand, moodle, packed, shared, table, workbook, write
+
+
+class Formats(MarkCommand):
+    def test_the_encoding_of_a_form_is_named_and_never_guessed(self):
+        for name, encoding in (("김민준", "EUC-KR"), ("王伟", "gbk"), ("陳美玲", "big5"), ("山田 太郎", "shift_jis"),
+                               ("Łukasz", "cp1250"), ("Müller", "windows-1252"), ("Иван", "windows-1251")):
+            write({"form.csv": f"Name,Email,Answers\n{name},s1@example.org,{name} {LINE[1]}\n".encode(encoding)})
+            self.assertEqual(self.rows("name id total", "form.csv"), [(None, "s1@example.org", 8)])
+            self.assertRegex(self.mark("form.csv").stderr, "form.csv: note: line 2: .*ambiguous.*--encoding")
+            self.assertEqual(self.rows("name total", "form.csv", "--encoding", encoding), [(name, 8)])
+            self.assertIn(f"it has {name}\n", self.mark("form.csv", "--encoding", encoding).stderr)
+        write({"form.csv": f"Answers,Name\n{LINE[1]},Lê Lan".encode("cp1258")})
+        self.assertEqual(self.rows("name", "form.csv", "--encoding", "windows-1258"), [("Lê Lan",)])
+        self.assertIn("expected one of", self.mark("form.csv", "--encoding", "ebcdic", code=2).stderr)
+
+    def test_a_students_own_file_may_have_any_encoding(self):
+        write({moodle(1, "a.csv"): f"答案,{LINE[1]}".encode("gbk"), moodle(2): f"답 {LINE[2]}".encode("euc-kr"),
+               moodle(3): LINE[3].encode("utf-16-be")})
+        self.assertEqual(self.rows("total", "."), [(8,)] * 3)
+        self.assertEqual(self.mark(".").stderr, "")
+
+    def test_a_form_that_is_not_decoded_gives_no_grade_to_the_name_in_a_copied_hand_in(self):
+        form = f"Name,Answers\nJörg,{LINE[1]}\n"
+        write({"form.csv": form.encode("cp1252"), "book.csv": "Student,ID,Section\nJörg,501,A\nStudent 1,502,A\n"})
+        self.assertIn("form.csv: line 2: is not UTF-8", self.mark("form.csv", "--gradebook", "book.csv", code=2).stderr)
+        self.assertEqual(self.grades("form.csv", "--gradebook", "book.csv", "--encoding", "cp1252", column=3),
+                         ["8.00", ""])
+        write({"form.csv": f"{form}Zoë,{LINE[1]}\n".encode("cp1252")})
+        self.assertEqual(self.rows("total flags", "form.csv"), [(8, ["unknown_encoding"])] * 2)
+        write({"form.csv": form.encode("utf-16-le")})
+        self.assertEqual(self.rows("name status", "form.csv"), [(None, "marked"), (None, "unreadable")])
+
+    def test_a_gradebook_is_filled_only_if_it_can_be_decoded(self):
+        text = "Student,ID,SIS Login ID,Section\nMüller,501,s1@example.org,Aß\n"
+        write({"form.csv": f"Email,Answers\ns1@example.org,{LINE[1]}\n", "book.csv": text.encode("cp1252")})
+        arguments = ("form.csv", "--gradebook", "book.csv", "--filled", "filled.csv")
+        self.assertRegex(self.mark(*arguments, code=2).stderr, "book.csv: line 2: .*ambiguous.*--encoding")
+        self.assertIn("neither UTF-8 nor euc-kr", self.mark(*arguments, "--encoding", "euc-kr", code=2).stderr)
+        self.assertFalse(os.path.exists("filled.csv"))
+        self.mark(*arguments, "--encoding", "windows-1252")
+        self.assertEqual(table("filled.csv")[1], ["Müller", "501", "s1@example.org", "Aß", "8.00"])
+        # Excel saves the teacher's correction in its own encoding.
+        corrected = pathlib.Path("filled.csv").read_text(encoding="utf-8").replace("8.00", "7.00")
+        write({"book.csv": text, "filled.csv": corrected.encode("cp1252")})
+        self.assertRegex(self.mark(*arguments, code=2).stderr, "filled.csv: .*--encoding")
+        self.mark(*arguments, "--encoding", "windows-1252")
+        self.assertEqual(table("filled.csv")[1], ["Müller", "501", "s1@example.org", "Aß", "7.00"])
+
+    def test_a_chinese_form_keeps_chinese_and_foreign_names(self):
+        for names in (["Émilie Lefèvre", "王伟", "Jörg Müller"], ["René Lefèvre", "王伟", "José García"]):
+            write({"form.csv": ("Name,Answers\n" + "".join(f"{name},{LINE[1]}\n" for name in names)).encode("gb18030")})
+            self.assertEqual(sorted(self.rows("line name", "form.csv", "--encoding", "gb18030")),
+                             list(enumerate(names, 2)))
+
+    def test_a_workbook_keeps_cdata_and_drops_phonetic_hints(self):
+        names = ['<t>山田 太郎</t><rPh sb="0" eb="2"><t>ヤマダ</t></rPh>', "<t><![CDATA[Ann <Lee>]]></t>",
+                 '<r><t>Bo</t></r><r><t xml:space="preserve"> </t></r><r><t>O&apos;Neil</t></r>']
+        rows = [shared(0), *(f"<c t='inlineStr'><is>{name}</is></c>{shared(n)}" for n, name in enumerate(names, 1))]
+        write({"form.xlsx": workbook(["Name", LINE[1], LINE[2], LINE[3]], rows)})
+        self.assertEqual(sorted(self.rows("line name total", "form.xlsx")),
+                         [(2, "山田 太郎", 8), (3, "Ann <Lee>", 8), (4, "Bo O'Neil", 8)])
+
+    def test_odd_xml_is_neither_expanded_nor_fatal(self):
+        documents = {"cut": "<w:p><w:t>Here:</w:t><", "open": f"<w:t>{LINE[1]}</w:t><w:p>",
+                     "deep": "<a>" * 500_000 + LINE[2] + "</a>" * 500_000,
+                     "entity": f'<!DOCTYPE a [<!ENTITY line "{LINE[3]}">]><a>&line;</a>',
+                     "hyphens": "<w:t>" + LINE[4].replace("-", "</w:t><w:noBreakHyphen/><w:t>") + "</w:t>"}
+        write({f"{name}.docx": packed({"word/document.xml": xml}) for name, xml in documents.items()})
+        write({"cut.xlsx": workbook([LINE[1]], ["<c>"])})
+        self.assertEqual(sorted(self.rows("status file", *os.listdir())), [
+            ("marked", "deep.docx"), ("marked", "hyphens.docx"), ("marked", "open.docx"),
+            ("no_answers", "entity.docx"), ("unreadable", "cut.docx"), ("unreadable", "cut.xlsx")])
+
+    def test_gradescopes_metadata_may_use_any_syntax_of_yaml_and_its_damage_is_reported(self):
+        metadata = ('a:\n    :submitters: [{":name": "Jos\\xE9", ":sid": 1}]\n'
+                    "b:\n  :submitters:\n  - :name: Maria\n      Garcia\n    :sid: &id '2'\n    :email: *id\n")
+        write({"a/a.txt": LINE[1], "b/a.txt": LINE[2], "submission_metadata.yml": metadata})
+        self.assertEqual(self.rows("name id", "."), [("José", "1"), ("Maria Garcia", "2")])
+        write({"submission_metadata.yml": metadata + "c: 'cut off"})
+        self.assertEqual(self.rows("id status", "."), [("1", "marked"), ("2", "marked"), (None, "unreadable")])
+        write({"submission_metadata.yml": metadata.replace("Maria", "María").encode("cp1252")})
+        self.assertIn(("unreadable",), self.rows("status", "."))
+
+
+if __name__ == "__main__":
+    unittest.main()
