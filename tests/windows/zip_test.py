@@ -130,7 +130,8 @@ def a_workbook_and_a_form_in_a_named_encoding_are_read(windows):
     downloads = STORED.parent / "program" / "downloads"
     done = windows.run("mark", STORED / "practice" / "assignment.json", "korean.csv", "responses.xlsx", "--json",
                        "--encoding", "euc-kr", folder=downloads)
-    assert {"김민준", "Student 4"} <= {row["student"] for row in json.loads(done.stdout)}
+    names = {(row["student"], row.get("name")) for row in json.loads(done.stdout)}
+    assert {("Student 1", "김민준"), ("Student 4", None)} <= names, names
 
 
 def stored_trials_are_the_same_on_several_threads(windows):
