@@ -10,9 +10,8 @@
 namespace app {
 namespace {
 
-// Returns "김민준, 이서연 · Korean (EUC-KR)".
-std::string encoding_label(const EncodingPreview& preview, const render::Catalog& catalog) {
-    return preview.names + " · " + std::string(catalog.get("encoding." + std::string(preview.encoding->name)));
+std::string encoding_name(const LegacyEncoding& encoding, const render::Catalog& catalog) {
+    return std::string(catalog.get("encoding." + std::string(encoding.name)));
 }
 
 std::string encoding_text(const LegacyTable& table, const render::Catalog& catalog) {
@@ -24,13 +23,13 @@ void draw_encoding_choice(const PageContext& context, std::uint64_t key, const L
     const Style& style = context.style;
     text_wrapped(encoding_text(table, style.catalog), style.theme.text);
     const EncodingPreview* chosen = table.chosen_preview();
-    const std::string label =
-        chosen != nullptr ? encoding_label(*chosen, style.catalog) : std::string(style.text("marks.choose_encoding"));
-    if (!begin_combo(style, "###encoding", label.c_str(), std::min(style.em * 48, ImGui::GetContentRegionAvail().x)))
+    const std::string label = chosen != nullptr ? encoding_name(*chosen->encoding, style.catalog)
+                                                : std::string(style.text("marks.choose_encoding"));
+    if (!begin_combo(style, "###encoding", label.c_str(), std::min(style.em * 30, ImGui::GetContentRegionAvail().x)))
         return;
     for (const EncodingPreview& preview : table.previews) {
-        if (combo_item(encoding_label(preview, style.catalog) + "###" + std::string(preview.encoding->name),
-                       &preview == chosen))
+        const std::string item = preview.names + " · " + encoding_name(*preview.encoding, style.catalog);
+        if (combo_item(item + "###" + std::string(preview.encoding->name), &preview == chosen))
             context.actions.emplace_back(ChooseEncoding{{}, key, preview.encoding});
     }
     end_combo();
@@ -39,11 +38,14 @@ void draw_encoding_choice(const PageContext& context, std::uint64_t key, const L
 } // namespace
 
 void draw_encoding_choices(const PageContext& context, const Marking& marking) {
-    const render::Theme& theme = context.style.theme;
     for (const auto& entry : marking.legacy_tables()) {
         ImGui::PushID(std::to_string(entry.first).c_str());
-        tinted_box(context.style, entry.second.is_decoded ? theme.follower : theme.candidate,
-                   [&] { draw_encoding_choice(context, entry.first, entry.second); });
+        const auto draw = [&] { draw_encoding_choice(context, entry.first, entry.second); };
+        if (entry.second.is_decoded) {
+            draw();
+        } else {
+            tinted_box(context.style, context.style.theme.candidate, draw);
+        }
         ImGui::PopID();
     }
 }
