@@ -545,7 +545,7 @@ file::Scenario Session::scenario_with_position() const {
 file::Scenario Session::recording_until(sim::Position left_at) const {
     file::Scenario recording = scenario();
     recording.until = left_at.at;
-    if (left_at.actions != sim::kAllActions) recording.now = left_at;
+    if (left_at.actions != sim::kAllActions) recording.left_at = left_at;
     return recording;
 }
 

@@ -192,8 +192,7 @@ class Session {
     file::Scenario scenario() const;
     // The same for a file that opens paused at position().
     file::Scenario scenario_with_position() const;
-    // The run as the user has left it. It ends at that time, and has a `now` if some of that time's actions are still
-    // to come.
+    // The run as the user has left it. It ends at that time.
     file::Scenario recording_until(sim::Position left_at) const;
 
   private:

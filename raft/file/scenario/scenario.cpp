@@ -69,13 +69,6 @@ int read_format(const Field& format, FirstProblem& problem) {
     return kNewestFormat;
 }
 
-// Without "now", "now_actions" belongs to "until". Recordings were stored in that way.
-std::optional<sim::Position> read_now(const Fields& fields, std::optional<sim::Time> until) {
-    if (!fields["now"].present() && !fields["now_actions"].present()) return std::nullopt;
-    const sim::Time at = fields["now"].present() ? fields["now"].time(0, sim::kLatest) : until.value_or(0);
-    return sim::Position(at, read_action_count(fields["now_actions"]));
-}
-
 } // namespace
 
 std::variant<Scenario, Problem> read_scenario(std::string_view json_text) {
@@ -100,7 +93,12 @@ std::variant<Scenario, Problem> read_scenario(const JsonValue& value, const std:
     scenario.inputs = read_inputs(fields["inputs"].with_names(scenario.config.names), scenario.config.options.nodes,
                                   current_timing, format);
     if (fields["until"].present()) scenario.until = fields["until"].time(0, sim::kLatest);
-    scenario.now = read_now(fields, scenario.until);
+    const std::uint32_t actions = read_action_count(fields["now_actions"]);
+    if (fields["now"].present()) {
+        scenario.now = {fields["now"].time(0, sim::kLatest), actions};
+    } else if (actions != sim::kAllActions) {
+        scenario.left_at = {scenario.until.value_or(0), actions};
+    }
     scenario.branches = read_branches(fields["branches"].with_names(scenario.config.names), scenario, format);
     if (fields["shown"].present()) {
         scenario.current_branch =
@@ -153,10 +151,9 @@ std::string write_scenario(const Scenario& scenario) {
     if (!scenario.checkpoints.empty()) add_list("checkpoints", scenario.checkpoints, write_checkpoint);
     if (!scenario.bookmarks.empty()) add_list("bookmarks", scenario.bookmarks, write_bookmark);
     if (scenario.until) add_key("until", write_milliseconds(*scenario.until));
-    if (scenario.now) {
-        add_key("now", write_milliseconds(scenario.now->at));
-        if (scenario.now->actions != sim::kAllActions) add_key("now_actions", std::to_string(scenario.now->actions));
-    }
+    if (scenario.now) add_key("now", write_milliseconds(scenario.now->at));
+    const std::uint32_t actions = scenario.now.value_or(scenario.left_at.value_or(0)).actions;
+    if (actions != sim::kAllActions) add_key("now_actions", std::to_string(actions));
     return text + "\n}\n";
 }
 

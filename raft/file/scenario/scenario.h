@@ -46,6 +46,9 @@ struct Scenario {
     std::size_t current_branch = 0;       // 0: the scenario's own inputs, 1: the first branch …
     std::vector<Checkpoint> checkpoints;  // only in a recording; sorted by time
     std::vector<sim::Bookmark> bookmarks; // sorted by time, with distinct times
+    // Only in a recording that was left before some actions of the time `until`. It has no `now`, so it plays from its
+    // start unless it is resumed.
+    std::optional<sim::Position> left_at;
 
     friend bool operator==(const Scenario&, const Scenario&) = default;
 };

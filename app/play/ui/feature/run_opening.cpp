@@ -92,7 +92,7 @@ NewRun continued_run(const Workspace& workspace, const file::Scenario& saved) {
     NewRun run = new_run(workspace, saved);
     run.session().make_undoable();
     run.session().set_playing(false);
-    run.actions.emplace_back(GoTo{saved.now.value_or(saved.until.value_or(0))});
+    run.actions.emplace_back(GoTo{saved.left_at.value_or(saved.until.value_or(0))});
     return run;
 }
 

@@ -1,7 +1,9 @@
 // An action takes no time, but the step before it stays: a position is a time and a number of that time's actions.
 #include <gmock/gmock.h>
 
+#include "app/play/files/start_actions.h"
 #include "app/play/lesson/run_as_lesson.h"
+#include "app/play/ui/play_state.h"
 #include "tests/app/play/random_lecturer.h"
 
 namespace app_tests {
@@ -93,6 +95,20 @@ TEST_F(AtFirstWin, a_time_means_after_its_actions_and_a_link_keeps_the_position)
     ui.apply(app::OpenLink{"#scenario=figure-8&at=220&actions=0"});
     EXPECT_TRUE(ui.world().servers[0].up);
     EXPECT_EQ(caption_after("→"), "A crashes.");
+}
+
+TEST_F(AtFirstWin, a_recording_is_resumed_at_its_position_but_opens_at_its_start) {
+    act(sim::Kill{kLeader});
+    ui.press("←");
+    const std::string recording = app::run_for_reload(ui.program().workspace());
+    EXPECT_THAT(recording, testing::EndsWith(R"(,"now_actions":0})"));
+
+    ui.apply(app::OpenPastedText{recording});
+    EXPECT_LT(ui.session().now(), win);
+    EXPECT_TRUE(ui.session().playing());
+
+    ui.apply(app::OpenPlay{{}, recording});
+    EXPECT_EQ(ui.session().position(), sim::Position(win, 0));
 }
 
 TEST_F(AtFirstWin, rows_and_searches_lead_to_their_own_side_of_an_action) {
