@@ -5,7 +5,9 @@
 #include <iterator>
 #include <optional>
 #include <utility>
+#include <variant>
 
+#include "raft/core/reflection.h"
 #include "raft/sim/input_group.h"
 #include "raft/why/causes/outages.h"
 #include "raft/why/variation.h"
@@ -123,19 +125,38 @@ class Replayer {
 // it has no such effect.
 std::optional<sim::Input> undoing_input(const Past& past, const sim::TimedInput& timed_input, sim::Time at,
                                         const sim::Timing& initial_timing) {
-    const sim::Input& input = timed_input.input;
-    if (const auto* loss = std::get_if<sim::Loss>(&input)) return sim::Loss{0, loss->from, loss->to, loss->both};
-    if (const auto* latency = std::get_if<sim::Latency>(&input))
-        return sim::Latency{initial_timing.latency, latency->from, latency->to, latency->both};
-    if (const auto* clock = std::get_if<sim::SetClock>(&input)) return sim::SetClock{clock->node, 100};
-    if (const auto* own = std::get_if<sim::SetOwnTimeout>(&input)) return sim::SetOwnTimeout{own->node, std::nullopt};
-    if (const auto* own = std::get_if<sim::SetOwnDiskTime>(&input)) return sim::SetOwnDiskTime{own->node, std::nullopt};
-    const auto* set = std::get_if<sim::SetTiming>(&input);
-    if (set == nullptr) return std::nullopt;
-    // Only the fields that the input changed return to their initial values.
-    const sim::Timing& before = timed_input.at == 0 ? initial_timing : past.timing_at(timed_input.at - 1);
-    const sim::Timing changed_timing = with_change(initial_timing, before, set->timing);
-    return sim::SetTiming{with_change(past.timing_at(at), changed_timing, initial_timing)};
+    using Undoing = std::optional<sim::Input>;
+    const raft::Overloaded undo{
+        [](const sim::Loss& loss) -> Undoing {
+            return sim::Loss{0, loss.from, loss.to, loss.both};
+        },
+        [](const sim::Duplicate&) -> Undoing { return std::nullopt; }, // Raft does not notice it
+        [&](const sim::Latency& latency) -> Undoing {
+            return sim::Latency{initial_timing.latency, latency.from, latency.to, latency.both};
+        },
+        [](const sim::SetClock& clock) -> Undoing {
+            return sim::SetClock{clock.node, 100};
+        },
+        [](const sim::SetOwnTimeout& own) -> Undoing {
+            return sim::SetOwnTimeout{own.node, std::nullopt};
+        },
+        [](const sim::SetOwnDiskTime& own) -> Undoing {
+            return sim::SetOwnDiskTime{own.node, std::nullopt};
+        },
+        [&](const sim::SetTiming& set) -> Undoing {
+            // Only the fields that the input changed return to their initial values.
+            const sim::Timing& before = timed_input.at == 0 ? initial_timing : past.timing_at(timed_input.at - 1);
+            const sim::Timing changed_timing = with_change(initial_timing, before, set.timing);
+            return sim::SetTiming{with_change(past.timing_at(at), changed_timing, initial_timing)};
+        },
+        []<class Other>(const Other&) -> Undoing {
+            using enum sim::ActsOn;
+            static_assert(
+                sim::kActsOn<Other> != Timing && sim::kActsOn<Other> != Network && sim::kActsOn<Other> != Clock,
+                "the effect of this input lasts, so say what undoes it");
+            return std::nullopt;
+        }};
+    return std::visit(undo, timed_input.input);
 }
 
 // Returns the faults after the inputs up to and including a time, with "the leader" resolved as it was in the run.
