@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "app/homework/gradescope.h"
 #include "app/system/file_system.h"
 #include "app/system/office_xml.h"
 #include "app/system/text_hash.h"
@@ -151,6 +150,7 @@ Download DownloadReader::read_again(const LegacyTable& table, const LegacyEncodi
 }
 
 void DownloadReader::read_next() {
+    if (metadata_) return read_metadata_part();
     Item item = std::move(pending_.back());
     pending_.pop_back();
     use_student_budget(item);
@@ -337,8 +337,14 @@ void DownloadReader::read_contents(Item item, std::string bytes) {
     use_file_budget(item);
     if (!charge(item, {.text_bytes = bytes.size()})) return;
     const std::string name = file::normalize_name(item.file.substr(item.file.rfind('/') + 1));
-    if (name.starts_with("submission_metadata.") && read_metadata(item, bytes)) return;
     if ((name.ends_with(".csv") || name.ends_with(".tsv")) && read_csv_file(item, bytes)) return;
+    if (!name.starts_with("submission_metadata.")) return read_plain_file(item, std::move(bytes));
+    const auto max_submitters = static_cast<std::size_t>(item.budget->available().rows);
+    metadata_ = {item, std::make_shared<GradescopeReader>(std::move(bytes), max_submitters)};
+    read_metadata_part();
+}
+
+void DownloadReader::read_plain_file(const Item& item, std::string bytes) {
     if (bytes.find('\0') != std::string::npos) {
         auto decoded = file::decode_unicode(bytes); // perhaps UTF-16
         if (auto* text = std::get_if<std::string>(&decoded)) bytes = std::move(*text);
@@ -383,10 +389,17 @@ void DownloadReader::read_text(const Item& item, std::string_view text) {
     add_rows(item.row(), cost.rows == 0 ? text.substr(0, kFileSignatureBytes) : text, download_.rows);
 }
 
-// Returns whether the text has been dealt with: as Gradescope's list of who has submitted each folder, or as too large.
-bool DownloadReader::read_metadata(const Item& item, std::string_view text) {
-    const auto [found, outcome] =
-        read_gradescope_metadata(text, static_cast<std::size_t>(item.budget->available().rows));
+void DownloadReader::read_metadata_part() {
+    const auto& [item, reader] = *metadata_;
+    const std::optional<GradescopeMetadata> result = reader->read_part();
+    if (!result) return;
+    if (!add_metadata(item, *result, reader->text())) read_plain_file(item, reader->text());
+    metadata_.reset();
+}
+
+// Returns whether the text has been dealt with: as Gradescope's list, or as too large.
+bool DownloadReader::add_metadata(const Item& item, const GradescopeMetadata& metadata, std::string_view text) {
+    const auto& [found, outcome] = metadata;
     if (outcome == GradescopeMetadata::Outcome::TooLarge) {
         refuse(item);
         return true;
@@ -477,6 +490,7 @@ Download peek(std::span<const std::string> paths) {
     std::vector<HandInRow>& rows = reader.download().rows;
     for (int step = 0; step < kMaxSteps && !reader.is_done() && rows.size() < 2; ++step) {
         reader.read_next();
+        reader.skip_rest_of_file(); // a long list of submitters has no hand-ins
         std::erase_if(rows,
                       [](const HandInRow& row) { return !row.has_hand_in() && row.status != HandInStatus::Damaged; });
     }

@@ -4,6 +4,7 @@
 #include <memory>
 
 #include "app/homework/gradebook.h"
+#include "app/homework/gradescope.h"
 #include "app/homework/reading_budget.h"
 #include "app/system/zip.h"
 
@@ -42,8 +43,10 @@ class DownloadReader {
     // Reads a table of an earlier download in this encoding.
     static Download read_again(const LegacyTable& table, const LegacyEncoding& encoding);
 
-    bool is_done() const { return pending_.empty(); }
+    bool is_done() const { return pending_.empty() && !metadata_; }
+    // Reads a file, or a part of Gradescope's list.
     void read_next();
+    void skip_rest_of_file() { metadata_.reset(); }
     Download& download() { return download_; }
 
   private:
@@ -62,6 +65,12 @@ class DownloadReader {
         HandInRow row(HandInStatus status = HandInStatus::NoAnswers) const {
             return {.file = file, .path = path, .status = status, .upload_time = upload_time};
         }
+    };
+
+    // Gradescope's list of who has submitted each folder, while it is being read.
+    struct Metadata {
+        Item item;
+        std::shared_ptr<GradescopeReader> reader;
     };
 
     // One student's record in a form or a gradebook.
@@ -88,14 +97,17 @@ class DownloadReader {
     void read_workbook(const Item& item, ZipReader& archive);
     void read_contents(Item item, std::string bytes);
     bool read_csv_file(const Item& item, const std::string& bytes);
+    void read_plain_file(const Item& item, std::string bytes);
     void read_text(const Item& item, std::string_view text);
-    bool read_metadata(const Item& item, std::string_view text);
+    void read_metadata_part();
+    bool add_metadata(const Item& item, const GradescopeMetadata& metadata, std::string_view text);
     void read_responses(const Item& item, std::span<Response> responses);
     void read_online_texts(const Item& item, const Sheet& sheet, const Gradebook& book);
     void read_form(const Item& item, const Sheet& sheet);
     bool read_sheet(const Item& item, const Sheet& sheet);
 
     std::vector<Item> pending_; // the last one is next
+    std::optional<Metadata> metadata_;
     std::vector<os::FileStatus> left_out_;
     const LegacyEncoding* encoding_;
     std::shared_ptr<ReadingBudget> download_budget_;

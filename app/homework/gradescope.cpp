@@ -20,13 +20,48 @@ void set_field(Account& account, std::string_view key, const std::string& value)
     if (key == "email") account.email = value;
 }
 
+// An autograder gets a single submission, in a folder named "submission".
+GradescopeMetadata read_autograder_metadata(std::string_view json, std::size_t max_submitters) {
+    const auto parsed = file::parse_json(json);
+    if (const auto* problem = std::get_if<file::Problem>(&parsed)) {
+        const bool exceeds_limit = problem->message.starts_with("too "); // deeply nested, many keys or many values
+        return {.outcome = exceeds_limit ? MetadataOutcome::TooLarge : MetadataOutcome::Malformed};
+    }
+    file::FirstProblem ignored; // a value that is missing or of another type is read as empty
+    const file::Field users = file::Fields(file::Field(&std::get<file::JsonValue>(parsed), "", ignored))["users"];
+    const std::size_t count = users.list("a list").size();
+    if (count > max_submitters) return {.outcome = MetadataOutcome::TooLarge};
+    GradescopeMetadata metadata;
+    for (std::size_t i = 0; i < count; ++i) {
+        const file::Fields user(users.element(i));
+        Account& account = metadata.submitters["submission"].emplace_back();
+        for (const std::string_view key : {"name", "sid", "email"})
+            set_field(account, key, user[key].text("a text"));
+    }
+    return metadata;
+}
+
+GradescopeMetadata with_account_ids(GradescopeMetadata metadata) {
+    for (auto& [folder, accounts] : metadata.submitters) {
+        if (accounts.size() > kMaxGroupMembers) return {.outcome = MetadataOutcome::TooLarge};
+        for (Account& account : accounts) {
+            account.platform = "gradescope";
+            account.id = account.number.empty() ? account.email : account.number;
+            if (account.id.empty()) account.id = folder + ' ' + account.name;
+        }
+    }
+    return metadata;
+}
+
+} // namespace
+
 // Follows the events of libyaml, and keeps no more than the path to the current value.
 //
 //   submission_123:
 //     :submitters:
 //     - :name: Ada Lovelace
 //       :sid: '1815'
-class ExportReader {
+class GradescopeReader::ExportReader {
   public:
     ExportReader(std::string_view yaml, std::size_t max_submitters) : max_submitters_(max_submitters) {
         yaml_parser_initialize(&parser_);
@@ -36,17 +71,20 @@ class ExportReader {
     ExportReader& operator=(const ExportReader&) = delete;
     ~ExportReader() { yaml_parser_delete(&parser_); }
 
-    GradescopeMetadata read() {
+    std::optional<GradescopeMetadata> read_part() {
         constexpr std::size_t kMaxDepth = 64;
-        for (bool is_at_end = false; !is_at_end;) {
+        constexpr std::size_t kCharactersPerPart = 200'000;
+        for (const std::size_t end = position_ + kCharactersPerPart; position_ < end;) {
             yaml_event_t event;
-            if (yaml_parser_parse(&parser_, &event) == 0) return {std::move(submitters_), MetadataOutcome::Malformed};
-            is_at_end = event.type == YAML_STREAM_END_EVENT;
+            if (yaml_parser_parse(&parser_, &event) == 0) return {{std::move(submitters_), MetadataOutcome::Malformed}};
+            const bool is_at_end = event.type == YAML_STREAM_END_EVENT;
+            position_ = event.end_mark.index;
             handle(event);
             yaml_event_delete(&event);
-            if (path_.size() > kMaxDepth || count_ > max_submitters_) return {.outcome = MetadataOutcome::TooLarge};
+            if (path_.size() > kMaxDepth || count_ > max_submitters_) return {{{}, MetadataOutcome::TooLarge}};
+            if (is_at_end) return {{std::move(submitters_), MetadataOutcome::Read}};
         }
-        return {std::move(submitters_)};
+        return std::nullopt;
     }
 
   private:
@@ -98,50 +136,28 @@ class ExportReader {
     }
 
     yaml_parser_t parser_{};
+    std::size_t position_ = 0; // in characters
     std::size_t max_submitters_;
     std::size_t count_ = 0;
     std::vector<Collection> path_;
     Submitters submitters_;
 };
 
-// An autograder gets a single submission, in a folder named "submission".
-GradescopeMetadata read_autograder_metadata(std::string_view json, std::size_t max_submitters) {
-    const auto parsed = file::parse_json(json);
-    if (const auto* problem = std::get_if<file::Problem>(&parsed)) {
-        const bool exceeds_limit = problem->message.starts_with("too "); // deeply nested, many keys or many values
-        return {.outcome = exceeds_limit ? MetadataOutcome::TooLarge : MetadataOutcome::Malformed};
-    }
-    file::FirstProblem ignored; // a value that is missing or of another type is read as empty
-    const file::Field users = file::Fields(file::Field(&std::get<file::JsonValue>(parsed), "", ignored))["users"];
-    const std::size_t count = users.list("a list").size();
-    if (count > max_submitters) return {.outcome = MetadataOutcome::TooLarge};
-    GradescopeMetadata metadata;
-    for (std::size_t i = 0; i < count; ++i) {
-        const file::Fields user(users.element(i));
-        Account& account = metadata.submitters["submission"].emplace_back();
-        for (const std::string_view key : {"name", "sid", "email"})
-            set_field(account, key, user[key].text("a text"));
-    }
-    return metadata;
+GradescopeReader::GradescopeReader(std::string text, std::size_t max_submitters)
+    : text_(std::move(text)), max_submitters_(max_submitters) {
+    if (text_.starts_with(kByteOrderMark)) text_.erase(0, kByteOrderMark.size());
+    const std::size_t first = text_.find_first_not_of(" \t\r\n");
+    const bool is_json = first != std::string::npos && text_[first] == '{';
+    if (!is_json) export_ = std::make_unique<ExportReader>(text_, max_submitters);
 }
 
-} // namespace
+GradescopeReader::~GradescopeReader() = default;
 
-GradescopeMetadata read_gradescope_metadata(std::string_view text, std::size_t max_submitters) {
-    if (text.starts_with(kByteOrderMark)) text.remove_prefix(kByteOrderMark.size());
-    const std::size_t first = text.find_first_not_of(" \t\r\n");
-    const bool is_json = first != std::string_view::npos && text[first] == '{';
-    GradescopeMetadata metadata =
-        is_json ? read_autograder_metadata(text, max_submitters) : ExportReader(text, max_submitters).read();
-    for (auto& [folder, accounts] : metadata.submitters) {
-        if (accounts.size() > kMaxGroupMembers) return {.outcome = MetadataOutcome::TooLarge};
-        for (Account& account : accounts) {
-            account.platform = "gradescope";
-            account.id = account.number.empty() ? account.email : account.number;
-            if (account.id.empty()) account.id = folder + ' ' + account.name;
-        }
-    }
-    return metadata;
+std::optional<GradescopeMetadata> GradescopeReader::read_part() {
+    std::optional<GradescopeMetadata> metadata =
+        export_ ? export_->read_part() : read_autograder_metadata(text_, max_submitters_);
+    if (!metadata) return std::nullopt;
+    return with_account_ids(std::move(*metadata));
 }
 
 } // namespace app
