@@ -3,6 +3,7 @@
 It has the names that Selenium gives its browsers, as far as the tests need them.
 """
 
+import atexit
 import base64
 import json
 import os
@@ -21,8 +22,29 @@ PREFERENCES = {"webgl.force-enabled": True, "browser.shell.checkDefaultBrowser":
                "network.dns.localDomains": SITE, "datareporting.policy.dataSubmissionEnabled": False, "browser.aboutwelcome.enabled": False}
 
 
-class Firefox:
-    def __init__(self, size, keeps=True):
+class Process:
+    """A running Firefox. Starting it costs more than most tests do, so they share one."""
+
+    shared = None
+
+    @classmethod
+    def get(cls, keeps):
+        if cls.shared and cls.shared.keeps != keeps:
+            cls.stop()
+        cls.shared = cls.shared or cls(keeps)
+        return cls.shared
+
+    @classmethod
+    def stop(cls):
+        running, cls.shared = cls.shared, None
+        if running:
+            running.process.terminate()
+            running.process.wait()
+            running.socket.shutdown()
+            running.profile.cleanup()
+
+    def __init__(self, keeps):
+        self.keeps = keeps
         preferences = PREFERENCES if keeps else PREFERENCES | {"network.cookie.cookieBehavior": 2} # blocks all cookies
         self.profile = tempfile.TemporaryDirectory()
         (pathlib.Path(self.profile.name) / "user.js").write_text(
@@ -39,9 +61,6 @@ class Firefox:
         self.errors = []
         self.do("session.new", capabilities={})
         self.do("session.subscribe", events=["log.entryAdded"])
-        # In the first tab, the address bar keeps the focus.
-        self.page = self.do("browsingContext.create", type="tab")["context"]
-        self.do("browsingContext.setViewport", context=self.page, viewport={"width": size[0], "height": size[1]})
 
     def read_address(self):
         said = ""
@@ -61,6 +80,21 @@ class Firefox:
         if answer["type"] == "error":
             raise AssertionError(f"{method}: {answer['message']}")
         return answer["result"]
+
+
+atexit.register(Process.stop)
+
+
+class Firefox:
+    """A tab with a user context of its own, so that it sees no storage, cookies or cached files of an earlier one."""
+
+    def __init__(self, size, keeps=True):
+        self.process = Process.get(keeps)
+        self.do = self.process.do
+        self.user = self.do("browser.createUserContext")["userContext"]
+        self.process.errors.clear()
+        self.page = self.do("browsingContext.create", type="tab", userContext=self.user)["context"]
+        self.do("browsingContext.setViewport", context=self.page, viewport={"width": size[0], "height": size[1]})
 
     def get(self, address):
         self.do("browsingContext.navigate", context=self.page, url=address, wait="complete")
@@ -99,14 +133,11 @@ class Firefox:
             {"type": "pointerMove", "x": x, "y": y}, {"type": "pointerDown", "button": 0}, {"type": "pointerUp", "button": 0}]}])
 
     def get_log(self, _):
-        return self.errors
+        return self.process.errors
 
     def save_screenshot(self, path):
         picture = self.do("browsingContext.captureScreenshot", context=self.page)["data"]
         pathlib.Path(path).write_bytes(base64.b64decode(picture))
 
     def quit(self):
-        self.socket.close()
-        self.process.terminate()
-        self.process.wait()
-        self.profile.cleanup()
+        self.do("browser.removeUserContext", userContext=self.user)

@@ -19,7 +19,7 @@ FAST_START = "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,SpareRen
 
 
 class Page:
-    """The page in a browser of its own, which may keep nothing for it, or have no room left. With `site` it comes from a web
+    """The page in a browser that has stored nothing yet, and may keep nothing or have no room left. With `site` it comes from a web
     server without https, to which browsers allow less than to the same computer."""
 
     def __init__(self, size=(1280, 800), touch=False, firefox=False, keeps=True, has_room=True, site=False, swiftshader=False):
