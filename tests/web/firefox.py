@@ -22,13 +22,14 @@ PREFERENCES = {"webgl.force-enabled": True, "browser.shell.checkDefaultBrowser":
                "network.dns.localDomains": SITE, "datareporting.policy.dataSubmissionEnabled": False, "browser.aboutwelcome.enabled": False}
 
 
-class Process:
-    """A running Firefox. Starting it costs more than most tests do, so they share one."""
+class Session:
+    """A running Firefox and the connection to it. Starting it costs more than most tests do, so they share one."""
 
     shared = None
 
     @classmethod
     def get(cls, keeps):
+        """Blocking cookies is a setting of the whole browser, so another `keeps` needs a new start."""
         if cls.shared and cls.shared.keeps != keeps:
             cls.stop()
         cls.shared = cls.shared or cls(keeps)
@@ -82,18 +83,18 @@ class Process:
         return answer["result"]
 
 
-atexit.register(Process.stop)
+atexit.register(Session.stop)
 
 
 class Firefox:
     """A tab with a user context of its own, so that it sees no storage, cookies or cached files of an earlier one."""
 
     def __init__(self, size, keeps=True):
-        self.process = Process.get(keeps)
-        self.do = self.process.do
-        self.user = self.do("browser.createUserContext")["userContext"]
-        self.process.errors.clear()
-        self.page = self.do("browsingContext.create", type="tab", userContext=self.user)["context"]
+        self.session = Session.get(keeps)
+        self.do = self.session.do
+        self.user_context = self.do("browser.createUserContext")["userContext"]
+        self.session.errors.clear()
+        self.page = self.do("browsingContext.create", type="tab", userContext=self.user_context)["context"]
         self.do("browsingContext.setViewport", context=self.page, viewport={"width": size[0], "height": size[1]})
 
     def get(self, address):
@@ -133,11 +134,11 @@ class Firefox:
             {"type": "pointerMove", "x": x, "y": y}, {"type": "pointerDown", "button": 0}, {"type": "pointerUp", "button": 0}]}])
 
     def get_log(self, _):
-        return self.process.errors
+        return self.session.errors
 
     def save_screenshot(self, path):
         picture = self.do("browsingContext.captureScreenshot", context=self.page)["data"]
         pathlib.Path(path).write_bytes(base64.b64decode(picture))
 
     def quit(self):
-        self.do("browser.removeUserContext", userContext=self.user)
+        self.do("browser.removeUserContext", userContext=self.user_context)
