@@ -25,8 +25,7 @@ std::string spoken_lesson_logs(const LessonPlayer& lesson, const sim::World& wor
     if (!focus.layers.logs || !focus.layers.terms) return {};
     const raft::NodeSet nodes =
         lesson.is_asking() ? raft::NodeSet::first(world.node_count()) : nodes_with_pointed_logs(focus);
-    // A lesson that is all about the table of logs argues with terms, and its logs are long.
-    return spoken_logs(world, nodes, /*with_commands=*/!lesson.lesson().lesson.log_view, catalog);
+    return spoken_logs(world, nodes, /*with_commands=*/true, catalog);
 }
 
 // A choice that is a node gets its timer, which may be needed to answer.

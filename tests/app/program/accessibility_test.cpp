@@ -294,6 +294,14 @@ TEST(Speech, a_lesson_has_the_terms_of_the_logs_that_it_points_at_or_asks_about)
     EXPECT_THAT(ui.program().screen_reader_text(), EndsWith("End of the lesson."));
 }
 
+TEST(Speech, a_lesson_with_the_table_of_logs_has_their_commands_too) {
+    Interface ui({.settings = {.reduced_motion = true}, .lesson = "state-machines"});
+    ASSERT_TRUE(ui.lesson()->lesson().lesson.log_view);
+    for (int i = 0; i < 100 && ui.program().screen_reader_text().find("Log of ") == std::string::npos; ++i)
+        ui.key(ImGuiKey_PageDown);
+    EXPECT_THAT(ui.program().screen_reader_text(), testing::ContainsRegex("Log of [^\n]*The log ends with: "));
+}
+
 // Returns the digit and the name of the first choice.
 std::pair<std::size_t, std::string> first_choice_by_digit(const app::ExamQuestion& question,
                                                           const render::Catalog& catalog) {
