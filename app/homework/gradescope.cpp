@@ -2,7 +2,11 @@
 
 #include <yaml.h>
 
+#include <algorithm>
+
+#include "raft/file/text/base64.h"
 #include "raft/file/text/field.h"
+#include "raft/file/text/text_encoding.h"
 #include "raft/file/text/typed_text.h"
 
 namespace app {
@@ -18,6 +22,20 @@ void set_field(Account& account, std::string_view key, const std::string& value)
     if (key == "name") account.name = value;
     if (key == "sid") account.number = value;
     if (key == "email") account.email = value;
+}
+
+// Ruby writes a string in base64, with the tag !binary, if it does not know its encoding. The result is empty unless
+// that string is Unicode.
+std::string scalar_text(const yaml_event_t& event) {
+    const auto& scalar = event.data.scalar;
+    std::string text(reinterpret_cast<const char*>(scalar.value), scalar.length);
+    const std::string_view tag = scalar.tag == nullptr ? "" : reinterpret_cast<const char*>(scalar.tag);
+    if (tag != "!binary" && tag != "tag:yaml.org,2002:binary") return text;
+    std::erase_if(text, [](char c) { return c == '=' || c == '\n' || c == ' '; });
+    std::ranges::replace(text, '+', '-');
+    std::ranges::replace(text, '/', '_');
+    const auto decoded = file::decode_unicode(file::decode_base64url(text).value_or(""));
+    return std::holds_alternative<std::string>(decoded) ? std::get<std::string>(decoded) : std::string();
 }
 
 // An autograder gets a single submission, in a folder named "submission".
@@ -108,9 +126,7 @@ class GradescopeReader::ExportReader {
                 path_.pop_back();
                 end_node({});
                 break;
-            case YAML_SCALAR_EVENT:
-                end_node({reinterpret_cast<const char*>(event.data.scalar.value), event.data.scalar.length});
-                break;
+            case YAML_SCALAR_EVENT: end_node(scalar_text(event)); break;
             case YAML_ALIAS_EVENT: end_node({}); break;
             default: break;
         }

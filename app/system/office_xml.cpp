@@ -130,12 +130,24 @@ std::optional<Sheet> read_xlsx_sheet(std::string xml, const std::vector<std::str
 DocumentText read_document_text(std::string xml) {
     pugi::xml_document document;
     DocumentText result{.is_malformed = !parse_xml(document, xml)};
-    walk_xml(document.root(), [&](pugi::xml_node node) {
+    const auto add_text = [&](pugi::xml_node node) {
         const std::string_view name = local_name(node);
         result.text += name == "noBreakHyphen" ? "-" : node.value();
         if (name == "spreadsheet") result.is_spreadsheet = true;
         return name != "del" && name != "moveFrom" && name != "deletion";
+    };
+    // OpenDocument stores a comment or a footnote at its anchor, which may be in the middle of a word. They follow the
+    // main text here, each after a full stop.
+    std::vector<pugi::xml_node> notes;
+    walk_xml(document.root(), [&](pugi::xml_node node) {
+        if (local_name(node) != "annotation" && local_name(node) != "note") return add_text(node);
+        notes.push_back(node);
+        return false;
     });
+    for (const pugi::xml_node note : notes) {
+        result.text += '.';
+        walk_xml(note, add_text);
+    }
     return result;
 }
 

@@ -1,5 +1,6 @@
 """raftarium mark guesses no encoding, and reads XML and YAML by their standards."""
 
+import base64
 import os
 import pathlib
 import unittest
@@ -77,6 +78,25 @@ class Formats(MarkCommand):
         self.assertEqual(sorted(self.rows("status file", *os.listdir())), [
             ("marked", "deep.docx"), ("marked", "hyphens.docx"), ("marked", "open.docx"),
             ("no_answers", "entity.docx"), ("unreadable", "cut.docx"), ("unreadable", "cut.xlsx")])
+
+    def test_a_comment_or_footnote_in_a_document_breaks_no_hand_in_and_may_hold_one(self):
+        def document(line, note):
+            return packed({"mimetype": "", "content.xml": f"<text:p>{line[:40]}{note}{line[40:]}</text:p>"})
+
+        comment = "<office:annotation><dc:creator>Ann</dc:creator><text:p>{}</text:p></office:annotation>"
+        write({"a.odt": document(LINE[1], comment.format("Is this right?")),
+               "b.odt": document(LINE[2], "<text:note><text:note-citation>1</text:note-citation></text:note>"),
+               "c.odt": document("See the comment", comment.format(LINE[3]))})
+        self.assertEqual(self.rows("student total", "."), [("Student 1", 8), ("Student 2", 8), ("Student 3", 8)])
+
+    def test_a_binary_name_in_gradescopes_metadata_is_decoded_if_it_is_unicode(self):
+        def submission(number, name):
+            encoded = base64.b64encode(name).decode()
+            return f"s{number}:\n  :submitters:\n  - :name: !binary |-\n      {encoded}\n    :sid: {number}\n"
+
+        write({"s1/a.txt": LINE[1], "s2/a.txt": LINE[2],
+               "submission_metadata.yml": submission(1, "김민준 Müller".encode()) + submission(2, "Müller".encode("cp1252"))})
+        self.assertEqual(sorted(self.rows("id name total", ".")), [("1", "김민준 Müller", 8), ("2", None, 8)])
 
     def test_gradescopes_metadata_may_use_any_syntax_of_yaml_and_its_damage_is_reported(self):
         metadata = ('a:\n    :submitters: [{":name": "Jos\\xE9", ":sid": 1}]\n'
