@@ -94,8 +94,8 @@ class Formats(MarkCommand):
             encoded = base64.b64encode(name).decode()
             return f"s{number}:\n  :submitters:\n  - :name: !binary |-\n      {encoded}\n    :sid: {number}\n"
 
-        write({"s1/a.txt": LINE[1], "s2/a.txt": LINE[2],
-               "submission_metadata.yml": submission(1, "김민준 Müller".encode()) + submission(2, "Müller".encode("cp1252"))})
+        metadata = submission(1, "김민준 Müller".encode()) + submission(2, "Müller".encode("cp1252"))
+        write({"s1/a.txt": LINE[1], "s2/a.txt": LINE[2], "submission_metadata.yml": metadata})
         self.assertEqual(sorted(self.rows("id name total", ".")), [("1", "김민준 Müller", 8), ("2", None, 8)])
 
     def test_gradescopes_metadata_may_use_any_syntax_of_yaml_and_its_damage_is_reported(self):
