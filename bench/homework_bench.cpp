@@ -22,10 +22,10 @@ void grade_class(benchmark::State& state) {
     for (auto _ : state) {
         app::Marking marking;
         marking.set_assignment(assignment);
-        marking.add(app::DownloadReader(paths));
+        marking.add(app::read_download(paths));
         while (marking.is_busy())
             marking.step();
-        benchmark::DoNotOptimize(marking.filled_gradebook("en"));
+        benchmark::DoNotOptimize(marking.filled_gradebook("en").finish());
         for (std::size_t student = 0; student < marking.results().students.size(); ++student)
             benchmark::DoNotOptimize(app::feedback_page(marking, student, languages.get("en")));
         bench::verify(state, std::ssize(marking.results().grades) == size - size / 10, "a hand-in got no grade");

@@ -21,6 +21,7 @@
 #include "app/system/exit_code.h"
 #include "app/system/file_system.h"
 #include "app/system/os/atomic_file.h"
+#include "app/system/zip.h"
 #include "raft/core/join.h"
 #include "raft/file/text/typed_text.h"
 
@@ -125,10 +126,9 @@ void set_gradebook(const HomeworkOptions& options, Download download, Marking& m
 }
 
 int add_gradebook(const HomeworkOptions& options, Marking& marking) {
-    DownloadReader reader({&options.gradebook, 1}, {}, options.encoding);
-    reader.read_next();
-    const std::optional<Gradebook>& book = reader.download().gradebook;
-    const std::vector<HandInRow>& rows = reader.download().rows;
+    Download download = read_download({options.gradebook}, {}, options.encoding).finish();
+    const std::optional<Gradebook>& book = download.gradebook;
+    const std::vector<HandInRow>& rows = download.rows;
     if (!book && !rows.empty() && rows.front().status == HandInStatus::TooLarge) {
         return report_bad_input(
             options.gradebook, "reading",
@@ -146,7 +146,7 @@ int add_gradebook(const HomeworkOptions& options, Marking& marking) {
         return report_bad_input(options.gradebook, "line 1",
                                 "has no single assignment of that name, expected the one that --column names");
     }
-    set_gradebook(options, std::move(reader.download()), marking);
+    set_gradebook(options, std::move(download), marking);
     return kExitSuccess;
 }
 
@@ -170,7 +170,8 @@ std::optional<EarlierGrades> read_earlier_grades(const HomeworkOptions& options,
     const auto bytes = read_whole_file(options.filled);
     if (!std::holds_alternative<std::string>(bytes)) return std::nullopt;
     std::optional<Gradebook> earlier =
-        Gradebook::recognize(read_csv(std::get<std::string>(bytes), options.encoding), options.filled);
+        Gradebook::recognize(read_csv(std::get<std::string>(bytes), options.encoding).finish(), options.filled)
+            .finish();
     if (!earlier) return std::nullopt;
     // The teacher's comments in it would be garbled.
     if (!earlier->is_decoded())
@@ -245,7 +246,7 @@ int write_feedback(const std::string& folder, const Marking& marking, const Lang
 // Writes the gradebook with the grades filled in. It has no column for warnings, so a note tells the teacher how many
 // rows in the table of marks need attention.
 int write_gradebook(const std::string& path, const Marking& marking, const Language& language) {
-    const int code = write_output(path, marking.filled_gradebook(language.code), kExitSuccess);
+    const int code = write_output(path, marking.filled_gradebook(language.code).finish(), kExitSuccess);
     std::vector<std::string> notes{fmt::format(
         "{} of {} students have a total; rows of the table that need attention: {}", marking.results().grades.size(),
         marking.gradebook()->students().size(), marking.results().attention_count)};
@@ -276,7 +277,7 @@ int write_marks(const HomeworkOptions& options, const Marking& marking, const La
     if (code != kExitSuccess) return code;
     report_moodle_steps(options, marking, language);
     const std::string table =
-        options.json ? marks_json(marking) : marks_csv(marking, language.catalog, options.has_decimal_comma);
+        options.json ? marks_json(marking) : marks_csv(marking, language.catalog, options.has_decimal_comma).finish();
     return write_output(options.out, table, kExitSuccess);
 }
 
@@ -300,7 +301,7 @@ int mark(const HomeworkOptions& options, const Assignment& assignment, const Lan
     // The outputs of an earlier call may be in the same folder.
     const std::vector own_files{options.assignment, options.gradebook,  options.out,
                                 options.filled,     options.gradescope, options.feedback};
-    marking.add(DownloadReader(options.files, own_files, options.encoding));
+    marking.add(read_download(options.files, own_files, options.encoding));
     finish_marking(marking); // without an assignment, this only reads the files
     if (!options.gradebook.empty()) {
         if (const LegacyTable* table = marking.find_undecoded_table())

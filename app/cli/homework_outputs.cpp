@@ -10,7 +10,7 @@ namespace app {
 
 OutputFormat marks_csv_format(const Languages& languages) {
     const auto matches = [&languages](std::string_view bytes) {
-        const Sheet sheet = read_csv(std::string(bytes));
+        const Sheet sheet = read_csv(bytes).finish();
         if (sheet.records.empty()) return false;
         const std::vector<std::string>& header = sheet.records.front().cells;
         return std::ranges::any_of(languages.all(), [&](const Language& language) {
@@ -33,7 +33,7 @@ OutputFormat marks_json_format() {
 
 OutputFormat gradebook_format() {
     const auto matches = [](std::string_view bytes) {
-        return Gradebook::recognize(read_csv(std::string(bytes)), "").has_value();
+        return Gradebook::recognize(read_csv(bytes).finish(), "").finish().has_value();
     };
     return {"a gradebook", matches, kMaxSheetSize};
 }

@@ -42,8 +42,10 @@ struct LinkKey {
 struct FileTypes {
     using Opening = std::variant<Action, file::Problem>;
 
-    // These two are asked before the program tries to read anything as a run or a lesson.
+    // This one is asked before the window opens, about a file of the command line that is neither a run nor a lesson.
+    // Later, a feature takes OpenFile and OpenDropped in Feature::apply, where it need not answer at once.
     std::optional<Action> (*from_paths)(std::span<const std::string> paths) = nullptr;
+    // This one is asked before the program tries to read a text as a run or a lesson.
     std::optional<Action> (*from_pasted_text)(std::string_view text) = nullptr;
     // This one is asked about a text that is neither a run nor a lesson.
     std::optional<Opening> (*from_unknown_text)(std::string_view text, const std::string& path) = nullptr;

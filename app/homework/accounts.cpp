@@ -37,7 +37,7 @@ bool means_participant(std::string_view name) {
 }
 
 // In anonymous marking, Moodle gives every student the same name: its translation of "Participant". This removes it.
-void remove_anonymous_names(std::vector<HandInRow>& rows) {
+Resumable<> remove_anonymous_names(std::vector<HandInRow>& rows) {
     std::set<std::string> names;
     std::set<std::string> ids;
     bool is_name_typed = false;
@@ -46,12 +46,14 @@ void remove_anonymous_names(std::vector<HandInRow>& rows) {
         names.insert(row.account.name);
         ids.insert(row.account.id);
         if (row.has_hand_in() && names_agree(row.hand_in.student, row.account.name)) is_name_typed = true;
+        co_await kRowEffort;
     }
     const bool have_same_name = names.size() == 1 && ids.size() > 1 && !is_name_typed;
     for (HandInRow& row : rows) {
         if (row.account.platform != "moodle") continue;
         if (have_same_name || means_participant(row.account.name)) row.account.name.clear();
         row.is_anonymous = row.account.name.empty();
+        co_await kRowEffort;
     }
 }
 
@@ -140,7 +142,7 @@ std::vector<Guess> guesses_for(const HandInRow& row) {
 // People also name files like that: "hw_3_2026_final.txt", "20261226-class.zip". So a platform's pattern is trusted
 // only in a folder where something confirms it, and no id has two names. Returns the Guess::folder_key() of those
 // folders.
-std::set<std::string> trusted_folders(std::span<const HandInRow> rows, const std::set<std::string>& listed) {
+Resumable<std::set<std::string>> trusted_folders(std::span<const HandInRow> rows, const std::set<std::string>& listed) {
     std::set<std::string> confirmed;
     std::set<std::string> refuted;
     std::map<std::string, std::string> names_seen; // by folder and id
@@ -158,9 +160,10 @@ std::set<std::string> trusted_folders(std::span<const HandInRow> rows, const std
             const auto earlier = names_seen.emplace(key + account.id, account.name).first;
             if (earlier->second != account.name) refuted.insert(key);
         }
+        co_await kRowEffort;
     }
     std::erase_if(confirmed, [&](const std::string& key) { return refuted.contains(key); });
-    return confirmed;
+    co_return confirmed;
 }
 
 // --- Forms ---
@@ -179,6 +182,7 @@ std::string subject_of_header(std::string_view header) {
 
 // The whole subject must match, or "Partner's email" and "Team name" would name the author.
 ColumnKind column_kind(std::string_view header) {
+    if (header.size() > kMaxHeaderBytes) return ColumnKind::Other;
     const std::string subject = subject_of_header(header);
     const auto is_one_of = [&](std::string_view words) {
         return std::ranges::count(file::split_at(words, ' '), subject) > 0;
@@ -241,8 +245,8 @@ bool is_moodle_upload(std::string_view entry_name) {
 }
 
 std::vector<ColumnKind> column_kinds(const Sheet::Record& header) {
-    std::vector<ColumnKind> kinds(header.cells.size());
-    std::ranges::transform(header.cells, kinds.begin(), column_kind);
+    std::vector<ColumnKind> kinds(std::min(header.cells.size(), kMaxHeaderColumns));
+    std::ranges::transform(std::span(header.cells).first(kinds.size()), kinds.begin(), column_kind);
     while (!kinds.empty() && kinds.back() == ColumnKind::Other)
         kinds.pop_back();
     return kinds;
@@ -270,11 +274,14 @@ Account account_in_record(std::span<const ColumnKind> columns, const Sheet::Reco
     return account;
 }
 
-void assign_accounts(std::vector<HandInRow>& rows, const Submitters& submitters, const std::set<std::string>& listed) {
-    const std::set<std::string> trusted = trusted_folders(rows, listed);
+Resumable<> assign_accounts(std::vector<HandInRow>& rows, const Submitters& submitters,
+                            const std::set<std::string>& listed) {
+    const std::set<std::string> trusted = co_await trusted_folders(rows, listed);
     std::vector<HandInRow> assigned;
+    assigned.reserve(rows.size());
     std::map<std::string, GroupCopies> copies; // by the ids of the members
     for (HandInRow& row : rows) {
+        co_await kRowEffort;
         std::vector<Account> accounts = certain_accounts(row.path, submitters);
         for (const Guess& guess : guesses_for(row)) {
             if (!accounts.empty() || !trusted.contains(guess.folder_key())) continue;
@@ -289,13 +296,16 @@ void assign_accounts(std::vector<HandInRow>& rows, const Submitters& submitters,
         if (accounts.size() > 1 && !copies[raft::join(accounts, "\n", &Account::id)].admit(row, accounts.size()))
             continue;
         row.is_group = accounts.size() > 1;
-        for (Account& account : accounts) {
+        for (Account& account : std::span(accounts).first(accounts.size() - 1)) {
             row.account = std::move(account);
             assigned.push_back(row);
         }
+        row.account = std::move(accounts.back());
+        assigned.push_back(std::move(row));
     }
-    rows = std::move(assigned);
-    remove_anonymous_names(rows);
+    rows.swap(assigned);
+    co_await dispose_of(assigned);
+    co_await remove_anonymous_names(rows);
 }
 
 } // namespace app

@@ -38,6 +38,7 @@ Account account_in_record(std::span<const ColumnKind> columns, const Sheet::Reco
 
 // Gives rows the accounts and statuses that their paths name. A row of a group is repeated for each member. `listed`
 // has the keys of the gradebook's accounts.
-void assign_accounts(std::vector<HandInRow>& rows, const Submitters& submitters, const std::set<std::string>& listed);
+Resumable<> assign_accounts(std::vector<HandInRow>& rows, const Submitters& submitters,
+                            const std::set<std::string>& listed);
 
 } // namespace app

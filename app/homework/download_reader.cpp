@@ -1,12 +1,15 @@
 #include "app/homework/download_reader.h"
 
 #include <algorithm>
+#include <functional>
+#include <memory>
 
+#include "app/homework/gradescope.h"
+#include "app/homework/reading_budget.h"
 #include "app/system/file_system.h"
 #include "app/system/office_xml.h"
 #include "app/system/text_hash.h"
-#include "raft/core/join.h"
-#include "raft/file/text/text_encoding.h"
+#include "app/system/zip.h"
 #include "raft/file/text/typed_text.h"
 
 namespace app {
@@ -41,9 +44,9 @@ const ZipReader::Entry* document_body(const ZipReader& archive) {
     return body != nullptr ? body : find_entry(archive, "word/document2.xml"); // Word for the web
 }
 
-ReadingCost cost_of_hand_ins(std::string_view text) {
-    const HandInsSize size = measure_hand_ins(text);
-    return {.rows = size.count, .hand_in_bytes = size.bytes};
+Resumable<ReadingCost> cost_of_hand_ins(std::string_view text) {
+    const HandInsSize size = co_await measure_hand_ins(text);
+    co_return ReadingCost{.rows = size.count, .hand_in_bytes = size.bytes};
 }
 
 ReadingCost cost_of_archive(const ZipReader& archive, std::string_view path) {
@@ -63,29 +66,54 @@ std::size_t max_sheet_size(const ReadingBudget& budget) {
 std::string record_text(const Sheet::Record& record) {
     std::string text;
     for (const std::string& cell : record.cells)
-        text += cell + '.';
+        text.append(cell) += '.';
     return text;
 }
 
-// Returns 0 for a text that holds too much to be read.
-std::ptrdiff_t count_whole_hand_ins(std::string_view text) {
-    const ReadingCost cost = cost_of_hand_ins(text);
-    if (cost.rows == 0 || !cost.is_within(kFileReadingLimits)) return 0;
-    return std::ranges::count_if(read_hand_ins(text), [](const auto& hand_in) { return hand_in.has_value(); });
+Resumable<std::uint64_t> hash_of_long_text(std::uint64_t hash, std::string_view text) {
+    for (std::size_t begin = 0; begin < text.size(); begin += kStepEffort.amount) {
+        const std::string_view part = text.substr(begin, kStepEffort.amount);
+        hash = hash_of_text(hash, part);
+        co_await Effort{part.size()};
+    }
+    co_return hash;
 }
 
-bool has_hand_in(const Sheet::Record& record) {
-    return contains_hand_in(record_text(record));
+// Returns 0 for a text that holds too much to be read.
+Resumable<std::size_t> count_whole_hand_ins(std::string_view text) {
+    const ReadingCost cost = co_await cost_of_hand_ins(text);
+    if (cost.rows == 0 || !cost.is_within(kFileReadingLimits)) co_return 0;
+    std::vector<std::optional<HandIn>> hand_ins = co_await read_hand_ins(text);
+    const auto damaged = static_cast<std::size_t>(std::ranges::count(hand_ins, std::optional<HandIn>()));
+    const std::size_t whole = hand_ins.size() - damaged;
+    co_await dispose_of(hand_ins);
+    co_return whole;
+}
+
+Resumable<std::size_t> count_whole_hand_ins(const Sheet::Record& record) {
+    const std::string text = record_text(record);
+    co_await record.effort();
+    co_return co_await count_whole_hand_ins(text);
+}
+
+Resumable<bool> has_hand_in(const Sheet::Record& record) {
+    const std::string text = record_text(record);
+    co_await record.effort();
+    co_return co_await contains_hand_in(text);
 }
 
 // Returns whether splitting the text into this sheet has broken a hand-in that is wrapped over several lines.
-bool breaks_hand_ins(const Sheet& sheet, std::string_view text) {
-    const std::ptrdiff_t in_text = count_whole_hand_ins(text);
-    if (in_text == 0) return false;
-    std::ptrdiff_t in_records = 0;
-    for (const Sheet::Record& record : sheet.records)
-        in_records += count_whole_hand_ins(record_text(record));
-    return in_records < in_text;
+Resumable<bool> breaks_hand_ins(const Sheet& sheet, std::string_view text) {
+    const ReadingCost cost = co_await cost_of_hand_ins(text);
+    if (cost.rows == 0 || !cost.is_within(kFileReadingLimits)) co_return false;
+    std::size_t in_records = 0;
+    for (const Sheet::Record& record : sheet.records) {
+        const std::size_t count = co_await count_whole_hand_ins(record);
+        in_records += count;
+    }
+    if (in_records >= cost.rows) co_return false; // so the text need not be decoded
+    const std::size_t in_text = co_await count_whole_hand_ins(text);
+    co_return in_records < in_text;
 }
 
 struct FormLayout {
@@ -95,71 +123,118 @@ struct FormLayout {
 
 // The header may be anywhere before the first whole hand-in: a title may stand above it, and it may itself quote the
 // marker with which hand-ins begin.
-FormLayout form_layout_of(const Sheet& sheet) {
+Resumable<FormLayout> form_layout_of(const Sheet& sheet) {
     constexpr std::size_t kMaxSearchedCells = 20'000;
+    FormLayout layout;
     std::size_t searched_cells = 0;
     for (std::size_t i = 0; i < sheet.records.size(); ++i) {
         searched_cells += sheet.records[i].cells.size();
-        if (searched_cells > kMaxSearchedCells || count_whole_hand_ins(record_text(sheet.records[i])) > 0) break;
-        std::vector<ColumnKind> columns = column_kinds(sheet.records[i]);
-        if (!columns.empty()) return {.columns = std::move(columns), .first_response = i + 1};
+        if (searched_cells > kMaxSearchedCells) break;
+        const std::size_t hand_ins = co_await count_whole_hand_ins(sheet.records[i]);
+        if (hand_ins > 0) break;
+        layout = {.columns = column_kinds(sheet.records[i]), .first_response = i + 1};
+        if (!layout.columns.empty()) co_return layout;
     }
-    const bool has_unknown_header = !has_hand_in(sheet.records.front());
-    return {.columns = {}, .first_response = has_unknown_header ? 1U : 0U};
+    const bool is_first_a_response = co_await has_hand_in(sheet.records.front());
+    layout.first_response = is_first_a_response ? 0 : 1;
+    co_return layout;
 }
 
-} // namespace
+// A file or folder that is to be read.
+struct DownloadItem {
+    std::string file; // as in HandInRow
+    std::string path;
+    int depth = 0;
+    bool is_in_archive = false;
+    std::shared_ptr<ReadingBudget> budget = {};
+    bool is_of_one_student = false; // its path says so
+    std::uint32_t upload_time = 0;  // as in HandInRow
 
-const EncodingPreview* LegacyTable::chosen_preview() const {
-    const auto found = std::ranges::find(previews, encoding, &EncodingPreview::encoding);
-    return is_decoded && found != previews.end() ? &*found : nullptr;
+    DownloadItem child(const std::string& name) const {
+        DownloadItem item = *this;
+        item.file += '/' + name;
+        item.path += '/' + name;
+        ++item.depth;
+        return item;
+    }
+    HandInRow row(HandInStatus status = HandInStatus::NoAnswers) const {
+        return {.file = file, .path = path, .status = status, .upload_time = upload_time};
+    }
+};
+
+// A function that takes an item without `const` may give it another budget.
+class DownloadReader {
+  public:
+    using Item = DownloadItem;
+
+    explicit DownloadReader(const LegacyEncoding* encoding = nullptr) : encoding_(encoding) {}
+
+    Item top_item(std::string file, std::string path) const {
+        return {.file = std::move(file), .path = std::move(path), .budget = download_budget_};
+    }
+    void leave_out(std::span<const std::string> paths);
+    Resumable<> read_paths(std::span<const std::string> paths);
+    Resumable<> read_contents(Item& item, std::string bytes);
+    Resumable<> read_text(const Item& item, std::string_view text);
+
+    Download& download() { return download_; }
+    std::size_t opened_count() const { return opened_count_; } // of files and folders
+
+  private:
+    // One student's record in a form or a gradebook.
+    struct Response {
+        const Sheet::Record* record = nullptr;
+        Account account;
+        std::size_t line = 0; // as in HandInRow
+        bool is_too_large = false;
+    };
+
+    void report(const Item& item, HandInStatus status) { download_.rows.push_back(item.row(status)); }
+    void note_folder(const Item& item);
+    void make_room(std::uint64_t count);
+    void use_student_budget(Item& item);
+    void use_file_budget(Item& item) const;
+    void refuse(const Item& item);
+    bool charge(const Item& item, const ReadingCost& cost);
+    bool charge_sheet(const Item& item, const Sheet& sheet);
+    Resumable<> read_from_disk(Item& item);
+    Resumable<> read_folder(const Item& item);
+    Resumable<std::optional<std::string>> unpack(const Item& item, ZipReader& archive, const ZipReader::Entry& entry);
+    Resumable<> read_archive(Item& item, ZipStream& stream);
+    Resumable<> read_document(const Item& item, ZipReader& archive, const ZipReader::Entry& body);
+    Resumable<> read_entries(const Item& item, ZipReader& archive);
+    Resumable<> read_workbook(const Item& item, ZipReader& archive);
+    Resumable<bool> read_csv_file(const Item& item, std::string& bytes);
+    Resumable<bool> read_csv_sheet(const Item& item, const Sheet& sheet, std::string& bytes);
+    Resumable<bool> read_metadata(const Item& item, const std::string& bytes);
+    Resumable<> read_responses(const Item& item, std::span<Response> responses);
+    Resumable<> read_online_texts(const Item& item, const Sheet& sheet, const Gradebook& book);
+    Resumable<> read_form(const Item& item, const Sheet& sheet);
+    Resumable<bool> read_sheet(const Item& item, const Sheet& sheet);
+
+    std::vector<os::FileStatus> left_out_;
+    const LegacyEncoding* encoding_;
+    std::shared_ptr<ReadingBudget> download_budget_ = std::make_shared<ReadingBudget>(kDownloadReadingLimits);
+    std::map<std::string, std::shared_ptr<ReadingBudget>> student_budgets_; // by submission_path()
+    std::set<std::shared_ptr<ReadingBudget>> exceeded_budgets_;
+    std::size_t opened_count_ = 0;
+    Download download_;
+};
+
+void DownloadReader::leave_out(std::span<const std::string> paths) {
+    for (const std::string& path : paths) {
+        if (const auto status = os::status_of(path)) left_out_.push_back(*status);
+    }
 }
 
-DownloadReader::Item DownloadReader::Item::child(const std::string& name) const {
-    return {.file = file + '/' + name,
-            .path = path + '/' + name,
-            .depth = depth + 1,
-            .archive = archive,
-            .budget = budget,
-            .is_of_one_student = is_of_one_student,
-            .upload_time = upload_time};
-}
-
-DownloadReader::DownloadReader(std::span<const std::string> paths, std::span<const std::string> left_out,
-                               const LegacyEncoding* encoding)
-    : encoding_(encoding), download_budget_(std::make_shared<ReadingBudget>(kDownloadReadingLimits)) {
+Resumable<> DownloadReader::read_paths(std::span<const std::string> paths) {
     for (const std::string& text : paths) {
         std::filesystem::path path(text);
         if (!path.has_filename()) path = path.parent_path();
         std::string with_slashes = path.string(); // generic_string() would spoil the start of a network path
         std::ranges::replace(with_slashes, static_cast<char>(std::filesystem::path::preferred_separator), '/');
-        pending_.push_back({.file = path.filename().string(), .path = with_slashes, .budget = download_budget_});
-    }
-    std::ranges::reverse(pending_);
-    for (const std::string& path : left_out) {
-        if (const auto status = os::status_of(path)) left_out_.push_back(*status);
-    }
-}
-
-Download DownloadReader::read_again(const LegacyTable& table, const LegacyEncoding& encoding) {
-    DownloadReader reader({}, {}, &encoding);
-    const int depth = table.is_gradebook ? 0 : 1; // only a file at depth 0 can be the gradebook
-    reader.read_contents({.file = table.file, .path = table.path, .depth = depth, .budget = reader.download_budget_},
-                         table.bytes);
-    return std::move(reader.download_);
-}
-
-void DownloadReader::read_next() {
-    if (metadata_) return read_metadata_part();
-    Item item = std::move(pending_.back());
-    pending_.pop_back();
-    use_student_budget(item);
-    if (!item.archive) {
-        read_from_disk(item);
-    } else if (item.entry->name.ends_with('/') || is_hidden_path(item.entry->name)) {
-        note_folder(item);
-    } else if (auto bytes = unpack(item, *item.archive, *item.entry)) {
-        read_contents(item, std::move(*bytes));
+        Item item = top_item(path.filename().string(), with_slashes);
+        co_await read_from_disk(item);
     }
 }
 
@@ -168,6 +243,13 @@ void DownloadReader::note_folder(const Item& item) {
     HandInRow row = item.row();
     row.is_folder = true;
     download_.rows.push_back(std::move(row));
+}
+
+// Growing moves all rows in one step, so it is best done before they arrive.
+void DownloadReader::make_room(std::uint64_t count) {
+    std::vector<HandInRow>& rows = download_.rows;
+    const std::size_t needed = rows.size() + static_cast<std::size_t>(count);
+    if (needed > rows.capacity()) rows.reserve(2 * needed);
 }
 
 // --- Budgets ---
@@ -213,222 +295,273 @@ bool DownloadReader::charge_sheet(const Item& item, const Sheet& sheet) {
 
 // --- Folders ---
 
-void DownloadReader::read_from_disk(const Item& item) {
-    using enum os::FileStatus::Kind;
+Resumable<> DownloadReader::read_from_disk(Item& item) {
+    using Kind = os::FileStatus::Kind;
+    co_await kRowEffort;
+    ++opened_count_;
+    use_student_budget(item);
     const os::FileStatus status = os::status_of(item.path).value_or(os::FileStatus{});
-    if (std::ranges::any_of(left_out_, [&](const os::FileStatus& own) { return own.is_same_file(status); })) return;
-    if (status.kind == Directory) return read_folder(item);
+    if (std::ranges::any_of(left_out_, [&](const os::FileStatus& own) { return own.is_same_file(status); })) co_return;
+    if (status.kind == Kind::Directory) co_return co_await read_folder(item);
     // Reading a pipe may never end, so only one that the teacher has named is read.
-    if (status.kind == Other && item.depth > 0) return report(item, HandInStatus::Unreadable);
-    if (status.kind == Regular) {
-        os::File file = os::File::open_for_reading(item.path);
-        std::string signature(4, '\0');
-        if (file.read(signature) && has_zip_signature(signature)) return read_archive(item, {.file = std::move(file)});
-        if (status.size > kMaxFileSize) return report(item, HandInStatus::TooLarge);
+    if (status.kind == Kind::Other && item.depth > 0) co_return report(item, HandInStatus::Unreadable);
+    ZipStream stream{.file = os::File::open_for_reading(item.path)};
+    if (!stream.file.is_open()) co_return report(item, HandInStatus::Unreadable);
+    std::string bytes;
+    if (status.kind == Kind::Regular) {
+        bytes.resize(kFileSignatureBytes);
+        bytes.resize(stream.file.read(bytes).value_or(0));
+        if (has_zip_signature(bytes)) co_return co_await read_archive(item, stream);
+        if (status.size > kMaxFileSize) co_return report(item, HandInStatus::TooLarge);
+        bytes.reserve(static_cast<std::size_t>(status.size));
     }
-    auto bytes = read_whole_file(item.path);
-    if (std::holds_alternative<FileProblem>(bytes)) return report(item, HandInStatus::Unreadable);
-    read_contents(item, std::get<std::string>(std::move(bytes)));
+    for (std::string part(kStepEffort.amount, '\0');;) {
+        const std::optional<std::size_t> count = stream.file.read(part);
+        if (!count) co_return report(item, HandInStatus::Unreadable);
+        if (*count == 0) break;
+        bytes.append(part, 0, *count);
+        if (bytes.size() > kMaxFileSize) co_return report(item, HandInStatus::TooLarge); // a pipe has no size
+        co_await Effort{*count};
+    }
+    co_await read_contents(item, std::move(bytes));
 }
 
-void DownloadReader::read_folder(const Item& item) {
+Resumable<> DownloadReader::read_folder(const Item& item) {
     std::optional<std::vector<std::string>> names = os::list_folder(item.path);
-    if (!names) return report(item, HandInStatus::Unreadable);
-    if (item.depth >= kMaxNesting) return refuse(item);
-    if (!charge(item, {.files = names->size()})) return;
-    std::erase_if(*names, is_hidden_path);
-    if (names->empty()) note_folder(item);
-    std::ranges::sort(*names, std::greater()); // pending_ is read from its end
-    for (const std::string& name : *names)
-        pending_.push_back(item.child(name));
+    if (!names) co_return report(item, HandInStatus::Unreadable);
+    if (item.depth >= kMaxNesting) co_return refuse(item);
+    if (!charge(item, {.files = names->size()})) co_return;
+    std::set<std::string> sorted;
+    for (std::string& name : *names) {
+        if (!is_hidden_path(name)) sorted.insert(std::move(name));
+        co_await kRowEffort;
+    }
+    if (sorted.empty()) note_folder(item);
+    for (const std::string& name : sorted) {
+        Item child = item.child(name);
+        co_await read_from_disk(child);
+    }
 }
 
 // --- Archives ---
 
 // If the entry cannot be unpacked, this reports the item and returns nullopt.
-std::optional<std::string> DownloadReader::unpack(const Item& item, ZipReader& archive, const ZipReader::Entry& entry) {
+Resumable<std::optional<std::string>> DownloadReader::unpack(const Item& item, ZipReader& archive,
+                                                             const ZipReader::Entry& entry) {
     if (entry.size > kMaxFileSize) {
         report(item, HandInStatus::TooLarge);
-        return std::nullopt;
+        co_return std::nullopt;
     }
-    std::optional<std::string> bytes = archive.read(entry);
+    std::optional<std::string> bytes = co_await archive.read(entry);
     if (!bytes) report(item, HandInStatus::Unreadable);
-    return bytes;
+    co_return bytes;
 }
 
-// Workbooks and documents are zip archives, too.
-void DownloadReader::read_archive(Item item, ZipStream stream) {
-    const bool is_nested = item.archive != nullptr;
-    if (is_nested) use_file_budget(item); // the outermost archive may be the whole download
-    if (item.depth >= kMaxNesting) return refuse(item);
+// Workbooks and documents are zip archives, too. This takes the stream over.
+Resumable<> DownloadReader::read_archive(Item& item, ZipStream& stream) {
+    if (item.is_in_archive) use_file_budget(item); // the outermost archive may be the whole download
+    if (item.depth >= kMaxNesting) co_return refuse(item);
+    ZipReader archive(std::move(stream));
     const auto max_entries = static_cast<std::size_t>(item.budget->available().files);
-    item.archive = std::make_shared<ZipReader>(std::move(stream), max_entries);
-    if (!charge(item, cost_of_archive(*item.archive, item.path))) return;
+    co_await archive.list_entries(max_entries);
+    if (!charge(item, cost_of_archive(archive, item.path))) co_return;
 
-    ZipReader& archive = *item.archive;
     if (archive.is_damaged()) report(item, HandInStatus::Unreadable);
-    if (find_entry(archive, "xl/workbook.xml") != nullptr) {
-        use_file_budget(item);
-        read_workbook(item, archive);
-    } else if (const ZipReader::Entry* body = document_body(archive)) {
-        use_file_budget(item);
-        read_document(item, archive, *body);
-    } else {
-        queue_entries(item, archive);
-    }
+    const bool is_workbook = find_entry(archive, "xl/workbook.xml") != nullptr;
+    const ZipReader::Entry* body = document_body(archive);
+    if (!is_workbook && body == nullptr) co_return co_await read_entries(item, archive);
+    use_file_budget(item);
+    if (is_workbook) co_return co_await read_workbook(item, archive);
+    co_await read_document(item, archive, *body);
 }
 
-void DownloadReader::read_document(const Item& item, ZipReader& archive, const ZipReader::Entry& body) {
-    if (!charge(item, {.text_bytes = body.size})) return;
-    std::optional<std::string> xml = unpack(item, archive, body);
-    if (!xml) return;
-    const DocumentText document = read_document_text(std::move(*xml));
-    if (document.is_malformed && !contains_hand_in(document.text)) return report(item, HandInStatus::Unreadable);
+Resumable<> DownloadReader::read_document(const Item& item, ZipReader& archive, const ZipReader::Entry& body) {
+    if (!charge(item, {.text_bytes = body.size})) co_return;
+    std::optional<std::string> xml = co_await unpack(item, archive, body);
+    if (!xml) co_return;
+    const DocumentText document = co_await read_document_text(std::move(*xml));
+    if (document.outcome == XmlOutcome::TooLarge) co_return refuse(item);
+    if (document.outcome == XmlOutcome::Malformed) {
+        const bool is_of_use = co_await contains_hand_in(document.text);
+        if (!is_of_use) co_return report(item, HandInStatus::Unreadable);
+    }
     // Read as a text, an OpenDocument spreadsheet would lose the responses without a hand-in.
-    if (document.is_spreadsheet) return report(item, HandInStatus::Archive);
-    read_text(item, document.text);
+    if (document.is_spreadsheet) co_return report(item, HandInStatus::Archive);
+    co_await read_text(item, document.text);
 }
 
-void DownloadReader::queue_entries(const Item& item, const ZipReader& archive) {
-    bool has_files = false;
-    for (auto entry = archive.entries().rbegin(); entry != archive.entries().rend(); ++entry) {
-        if (entry->name.starts_with("__MACOSX/")) continue;
-        if (!entry->name.ends_with('/') && !is_hidden_path(entry->name)) has_files = true;
-        Item child = item.child(entry->name);
-        child.entry = &*entry;
+Resumable<> DownloadReader::read_entries(const Item& item, ZipReader& archive) {
+    const auto is_file = [](const ZipReader::Entry& entry) {
+        return !entry.name.ends_with('/') && !is_hidden_path(entry.name);
+    };
+    if (std::ranges::none_of(archive.entries(), is_file) && !archive.is_damaged())
+        report(item, HandInStatus::NoAnswers);
+    for (const ZipReader::Entry& entry : archive.entries()) {
+        if (entry.name.starts_with("__MACOSX/")) continue;
+        co_await kRowEffort;
+        ++opened_count_;
+        Item child = item.child(entry.name);
+        child.is_in_archive = true;
         // The dates in a student's own archive say nothing about the upload.
-        if (!item.is_of_one_student && is_moodle_upload(entry->name)) child.upload_time = entry->modified;
-        pending_.push_back(std::move(child));
+        if (!item.is_of_one_student && is_moodle_upload(entry.name)) child.upload_time = entry.modified;
+        use_student_budget(child);
+        if (!is_file(entry)) {
+            note_folder(child);
+            continue;
+        }
+        std::optional<std::string> bytes = co_await unpack(child, archive, entry);
+        if (bytes) co_await read_contents(child, std::move(*bytes));
     }
-    if (!has_files && !archive.is_damaged()) report(item, HandInStatus::NoAnswers);
 }
 
-void DownloadReader::read_workbook(const Item& item, ZipReader& archive) {
+Resumable<> DownloadReader::read_workbook(const Item& item, ZipReader& archive) {
     const std::size_t rows_before = download_.rows.size();
-    const ZipReader::Entry* shared = find_entry(archive, "xl/sharedStrings.xml");
-    if (shared != nullptr && !charge(item, {.text_bytes = shared->size})) return;
-    const auto strings = read_shared_strings(shared == nullptr ? "" : unpack(item, archive, *shared).value_or(""));
-    if (!strings) return report(item, HandInStatus::Unreadable);
-    if (strings->size() > kMaxSheetCells) return refuse(item);
+    std::vector<std::string> strings;
+    if (const ZipReader::Entry* shared = find_entry(archive, "xl/sharedStrings.xml")) {
+        if (!charge(item, {.text_bytes = shared->size})) co_return;
+        std::optional<std::string> xml = co_await unpack(item, archive, *shared);
+        const XmlOutcome outcome = co_await read_shared_strings(std::move(xml).value_or(""), strings);
+        if (outcome == XmlOutcome::Malformed) co_return report(item, HandInStatus::Unreadable);
+        if (outcome == XmlOutcome::TooLarge) co_return refuse(item);
+    }
     // Searching takes much longer than expanding, so it begins only when all sheets are known to fit the budget.
     std::vector<Sheet> sheets;
     for (const ZipReader::Entry& entry : archive.entries()) {
         if (!entry.name.starts_with("xl/worksheets/") || !entry.name.ends_with(".xml")) continue;
-        if (!charge(item, {.text_bytes = entry.size})) return;
-        auto sheet = read_xlsx_sheet(unpack(item, archive, entry).value_or(""), *strings, max_sheet_size(*item.budget));
+        if (!charge(item, {.text_bytes = entry.size})) co_return;
+        co_await kRowEffort;
+        std::optional<std::string> xml = co_await unpack(item, archive, entry);
+        std::optional<Sheet> sheet =
+            co_await read_xlsx_sheet(std::move(xml).value_or(""), strings, max_sheet_size(*item.budget));
         if (!sheet) {
             report(item, HandInStatus::Unreadable);
             continue;
         }
-        if (!charge_sheet(item, *sheet)) return;
+        if (!charge_sheet(item, *sheet)) co_return co_await dispose_of(sheet->records);
         sheets.push_back(std::move(*sheet));
     }
-    for (const Sheet& sheet : sheets)
-        read_sheet(item, sheet);
+    for (Sheet& sheet : sheets) {
+        co_await read_sheet(item, sheet);
+        co_await dispose_of(sheet.records);
+    }
     const bool is_gradebook = download_.gradebook && download_.gradebook->file() == item.file;
     if (download_.rows.size() == rows_before && !is_gradebook) report(item, HandInStatus::NoAnswers);
 }
 
 // --- Files ---
 
-void DownloadReader::read_contents(Item item, std::string bytes) {
-    if (has_zip_signature(bytes)) return read_archive(item, {std::move(bytes)});
+Resumable<> DownloadReader::read_contents(Item& item, std::string bytes) {
+    if (has_zip_signature(bytes)) {
+        ZipStream stream{std::move(bytes)};
+        co_return co_await read_archive(item, stream);
+    }
     if (is_large_binary(bytes)) bytes.resize(kFileSignatureBytes);
     use_file_budget(item);
-    if (!charge(item, {.text_bytes = bytes.size()})) return;
+    if (!charge(item, {.text_bytes = bytes.size()})) co_return;
     const std::string name = file::normalize_name(item.file.substr(item.file.rfind('/') + 1));
-    if ((name.ends_with(".csv") || name.ends_with(".tsv")) && read_csv_file(item, bytes)) return;
-    if (!name.starts_with("submission_metadata.")) return read_plain_file(item, std::move(bytes));
-    const auto max_submitters = static_cast<std::size_t>(item.budget->available().rows);
-    metadata_ = {item, std::make_shared<GradescopeReader>(std::move(bytes), max_submitters)};
-    read_metadata_part();
+    bool is_dealt_with = false;
+    if (name.ends_with(".csv") || name.ends_with(".tsv")) is_dealt_with = co_await read_csv_file(item, bytes);
+    if (!is_dealt_with && name.starts_with("submission_metadata.")) is_dealt_with = co_await read_metadata(item, bytes);
+    if (is_dealt_with) co_return;
+    co_await convert_utf16(bytes);
+    co_await read_text(item, bytes);
 }
 
-void DownloadReader::read_plain_file(const Item& item, std::string bytes) {
-    if (bytes.find('\0') != std::string::npos) {
-        auto decoded = file::decode_unicode(bytes); // perhaps UTF-16
-        if (auto* text = std::get_if<std::string>(&decoded)) bytes = std::move(*text);
-    }
-    read_text(item, bytes);
+// Returns whether the file has been dealt with: as a table, or as too large. Then it may have taken the bytes.
+Resumable<bool> DownloadReader::read_csv_file(const Item& item, std::string& bytes) {
+    Sheet sheet = co_await read_csv(bytes, encoding_, max_sheet_size(*item.budget));
+    bool is_dealt_with = !charge_sheet(item, sheet);
+    if (!is_dealt_with) is_dealt_with = co_await read_csv_sheet(item, sheet, bytes);
+    co_await dispose_of(sheet.records);
+    co_return is_dealt_with;
 }
 
-// Returns whether the file has been dealt with: as a table, or as too large.
-bool DownloadReader::read_csv_file(const Item& item, const std::string& bytes) {
-    const Sheet sheet = read_csv(bytes, encoding_, max_sheet_size(*item.budget));
-    if (!charge_sheet(item, sheet)) return true;
+// Returns whether the sheet is a form or a gradebook.
+Resumable<bool> DownloadReader::read_csv_sheet(const Item& item, const Sheet& sheet, std::string& bytes) {
     // UTF-16 without its byte-order mark passes for UTF-8, but its cells are garbled.
     if (!sheet.records.empty() && record_text(sheet.records.front()).find('\0') != std::string::npos) {
         if (!item.is_of_one_student) report(item, HandInStatus::Unreadable);
-        return false;
+        co_return false;
+    }
+    const bool is_broken = co_await breaks_hand_ins(sheet, bytes);
+    if (is_broken) {
+        const std::optional<Gradebook> book = co_await Gradebook::recognize(sheet, item.file);
+        if (!book) co_return false;
     }
     const std::size_t first_row = download_.rows.size();
-    const bool is_table = !breaks_hand_ins(sheet, bytes) || Gradebook::recognize(sheet, item.file);
-    if (!is_table || !read_sheet(item, sheet)) return false;
+    const bool is_table = co_await read_sheet(item, sheet);
+    if (!is_table) co_return false;
     // No name is taken from a student's own file, so its encoding does not matter.
-    if (sheet.legacy_line.empty() || item.is_of_one_student) return true;
+    if (sheet.legacy_line.empty() || item.is_of_one_student) co_return true;
 
-    const std::uint64_t key = hash_of_text(hash_of_text(0, item.path), bytes);
+    const std::uint64_t key = co_await hash_of_long_text(hash_of_text(0, item.path), bytes);
     for (HandInRow& row : std::span(download_.rows).subspan(first_row))
         row.legacy_table = key;
+    std::vector<EncodingPreview> previews = co_await preview_encodings(bytes);
     download_.legacy_tables[key] = {
         .file = item.file,
         .path = item.path,
-        .bytes = bytes,
+        .bytes = std::move(bytes),
         .line = sheet.legacy_line,
-        .previews = preview_encodings(bytes),
+        .previews = std::move(previews),
         .encoding = encoding_,
         .is_decoded = sheet.is_decoded,
         .is_gradebook = item.depth == 0 && download_.gradebook && download_.gradebook->file() == item.file};
-    return true;
+    co_return true;
 }
 
-void DownloadReader::read_text(const Item& item, std::string_view text) {
-    const ReadingCost cost = cost_of_hand_ins(text);
-    if (!charge(item, cost)) return;
+Resumable<> DownloadReader::read_text(const Item& item, std::string_view text) {
+    const ReadingCost cost = co_await cost_of_hand_ins(text);
+    if (!charge(item, cost)) co_return;
+    make_room(cost.rows);
     // Without a hand-in, only the type of the file matters, so the text is not searched again.
-    add_rows(item.row(), cost.rows == 0 ? text.substr(0, kFileSignatureBytes) : text, download_.rows);
+    if (cost.rows == 0) text = text.substr(0, kFileSignatureBytes);
+    const HandInRow origin = item.row();
+    co_await add_rows(origin, text, download_.rows);
 }
 
-void DownloadReader::read_metadata_part() {
-    const auto& [item, reader] = *metadata_;
-    const std::optional<GradescopeMetadata> result = reader->read_part();
-    if (!result) return;
-    if (!add_metadata(item, *result, reader->text())) read_plain_file(item, reader->text());
-    metadata_.reset();
-}
-
-// Returns whether the text has been dealt with: as Gradescope's list, or as too large.
-bool DownloadReader::add_metadata(const Item& item, const GradescopeMetadata& metadata, std::string_view text) {
-    const auto& [found, outcome] = metadata;
-    if (outcome == GradescopeMetadata::Outcome::TooLarge) {
+// Returns whether the file has been dealt with: as Gradescope's list, or as too large.
+Resumable<bool> DownloadReader::read_metadata(const Item& item, const std::string& bytes) {
+    const auto max_submitters = static_cast<std::size_t>(item.budget->available().rows);
+    const GradescopeMetadata metadata = co_await read_gradescope_metadata(bytes, max_submitters);
+    if (metadata.outcome == GradescopeMetadata::Outcome::TooLarge) {
         refuse(item);
-        return true;
+        co_return true;
     }
-    // A student may have given this name to a hand-in.
-    const bool is_damaged = outcome == GradescopeMetadata::Outcome::Malformed && !contains_hand_in(text);
+    bool is_damaged = metadata.outcome == GradescopeMetadata::Outcome::Malformed;
+    if (is_damaged) {
+        const bool is_hand_in = co_await contains_hand_in(bytes); // a student may have given it this name
+        is_damaged = !is_hand_in;
+    }
     if (is_damaged) report(item, HandInStatus::Unreadable);
-    for (const auto& [name, accounts] : found) {
-        if (!charge(item, {.rows = accounts.size()})) break;
-        const Item folder{item.file.substr(0, item.file.rfind('/') + 1) + name,
-                          item.path.substr(0, item.path.rfind('/') + 1) + name};
-        download_.submitters[folder.path] = accounts;
+    for (const auto& submission : metadata.submitters) {
+        if (!charge(item, {.rows = submission.second.size()})) break;
+        const Item folder{item.file.substr(0, item.file.rfind('/') + 1) + submission.first,
+                          item.path.substr(0, item.path.rfind('/') + 1) + submission.first};
+        download_.submitters[folder.path] = submission.second;
         note_folder(folder);
+        co_await kRowEffort;
     }
-    return is_damaged || !found.empty();
+    co_return is_damaged || !metadata.submitters.empty();
 }
+
+// --- Tables ---
 
 // Adds the rows for these records of a table. Each record is one student's, so one that holds too much does not keep
 // the others from being read.
-void DownloadReader::read_responses(const Item& item, std::span<Response> responses) {
+Resumable<> DownloadReader::read_responses(const Item& item, std::span<Response> responses) {
     ReadingCost total;
     for (Response& response : responses) {
-        ReadingCost cost = cost_of_hand_ins(record_text(*response.record));
+        const std::string text = record_text(*response.record);
+        ReadingCost cost = co_await cost_of_hand_ins(text);
         response.is_too_large = !cost.is_within(kStudentReadingLimits);
         if (response.is_too_large || cost.rows == 0) cost = {.rows = 1};
         total.rows += cost.rows;
         total.hand_in_bytes += cost.hand_in_bytes;
+        co_await kRowEffort;
     }
-    if (!charge(item, total)) return;
+    if (!charge(item, total)) co_return;
+    make_room(total.rows);
     for (const Response& response : responses) {
         HandInRow origin = item.row();
         origin.line = response.line;
@@ -437,64 +570,112 @@ void DownloadReader::read_responses(const Item& item, std::span<Response> respon
             origin.status = HandInStatus::TooLarge;
             download_.rows.push_back(std::move(origin));
         } else {
-            add_rows(origin, record_text(*response.record), download_.rows);
+            const std::string text = record_text(*response.record);
+            co_await add_rows(origin, text, download_.rows);
         }
+        co_await kRowEffort;
     }
 }
 
 // Moodle's worksheet includes what was handed in as online text.
-void DownloadReader::read_online_texts(const Item& item, const Sheet& sheet, const Gradebook& book) {
+Resumable<> DownloadReader::read_online_texts(const Item& item, const Sheet& sheet, const Gradebook& book) {
     std::vector<Response> responses;
     for (const ListedStudent& student : book.students()) {
         const Sheet::Record& record = sheet.records[student.record];
-        if (has_hand_in(record)) responses.push_back({&record, student.account});
+        const bool is_response = co_await has_hand_in(record);
+        if (is_response) responses.push_back({&record, student.account});
     }
-    read_responses(item, responses);
+    co_await read_responses(item, responses);
 }
 
-void DownloadReader::read_form(const Item& item, const Sheet& sheet) {
-    if (sheet.records.size() > kFileReadingLimits.rows) return refuse(item);
-    const FormLayout form = form_layout_of(sheet);
+Resumable<> DownloadReader::read_form(const Item& item, const Sheet& sheet) {
+    if (sheet.records.size() > kFileReadingLimits.rows) co_return refuse(item);
+    const FormLayout form = co_await form_layout_of(sheet);
     std::vector<Response> responses;
-    for (const Sheet::Record& record : std::span(sheet.records).subspan(form.first_response))
+    for (const Sheet::Record& record : std::span(sheet.records).subspan(form.first_response)) {
         responses.push_back({&record, account_in_record(form.columns, record), record.line});
-    read_responses(item, responses);
+        co_await record.effort();
+    }
+    co_await read_responses(item, responses);
 }
 
 // Returns whether the sheet has hand-ins or is the teacher's gradebook.
-bool DownloadReader::read_sheet(const Item& item, const Sheet& sheet) {
-    const bool has_hand_ins = std::ranges::any_of(sheet.records, has_hand_in);
+Resumable<bool> DownloadReader::read_sheet(const Item& item, const Sheet& sheet) {
+    bool has_hand_ins = false;
+    for (std::size_t i = 0; i < sheet.records.size() && !has_hand_ins; ++i)
+        has_hand_ins = co_await has_hand_in(sheet.records[i]);
     if (item.is_of_one_student) {
-        if (has_hand_ins) read_text(item, raft::join(sheet.records, "", record_text));
-    } else if (std::optional<Gradebook> book = Gradebook::recognize(sheet, item.file)) {
-        read_online_texts(item, sheet, *book);
+        if (!has_hand_ins) co_return false;
+        std::string text;
+        for (const Sheet::Record& record : sheet.records) {
+            text += record_text(record);
+            co_await record.effort();
+        }
+        co_await read_text(item, text);
+        co_return true;
+    }
+    std::optional<Gradebook> book = co_await Gradebook::recognize(sheet, item.file);
+    if (book) {
+        co_await read_online_texts(item, sheet, *book);
         const bool is_chosen_by_teacher = item.depth == 0;
         if (is_chosen_by_teacher) {
             download_.gradebook = std::move(book);
-            return true;
+            co_return true;
         }
     } else if (has_hand_ins) {
-        read_form(item, sheet);
+        co_await read_form(item, sheet);
     }
-    return has_hand_ins;
+    co_return has_hand_ins;
 }
 
-Download peek(std::span<const std::string> paths) {
-    constexpr int kMaxSteps = 500;
-    const auto can_read_twice = [](const std::string& path) {
-        return os::status_of(path).value_or(os::FileStatus{}).kind != os::FileStatus::Kind::Other;
+} // namespace
+
+const EncodingPreview* LegacyTable::chosen_preview() const {
+    const auto found = std::ranges::find(previews, encoding, &EncodingPreview::encoding);
+    return is_decoded && found != previews.end() ? &*found : nullptr;
+}
+
+Resumable<Download> read_download(std::vector<std::string> paths, std::vector<std::string> left_out,
+                                  const LegacyEncoding* encoding) {
+    DownloadReader reader(encoding);
+    reader.leave_out(left_out);
+    co_await reader.read_paths(paths);
+    co_return std::move(reader.download());
+}
+
+Resumable<Download> read_again(LegacyTable table, const LegacyEncoding& encoding) {
+    DownloadReader reader(&encoding);
+    DownloadItem item = reader.top_item(table.file, table.path);
+    item.depth = table.is_gradebook ? 0 : 1; // only a file at depth 0 can be the gradebook
+    co_await reader.read_contents(item, std::move(table.bytes));
+    co_return std::move(reader.download());
+}
+
+Resumable<Download> read_pasted_hand_ins(std::string text, std::string file_name) {
+    // The hash stands for a path, so that pasting the same text twice adds no rows.
+    const std::uint64_t hash = co_await hash_of_long_text(0, text);
+    DownloadReader reader;
+    const DownloadItem item = reader.top_item(std::move(file_name), std::to_string(hash));
+    co_await reader.read_text(item, text);
+    co_return std::move(reader.download());
+}
+
+Resumable<Download> peek(std::vector<std::string> paths) {
+    constexpr std::size_t kMaxFiles = 500;
+    const auto cannot_read_twice = [](const std::string& path) {
+        return os::status_of(path).value_or(os::FileStatus{}).kind == os::FileStatus::Kind::Other;
     };
-    std::vector<std::string> files;
-    std::ranges::copy_if(paths, std::back_inserter(files), can_read_twice);
-    DownloadReader reader(files);
+    const auto is_hand_in = [](const HandInRow& row) {
+        return row.has_hand_in() || row.status == HandInStatus::Damaged;
+    };
+    std::erase_if(paths, cannot_read_twice);
+    DownloadReader reader;
     std::vector<HandInRow>& rows = reader.download().rows;
-    for (int step = 0; step < kMaxSteps && !reader.is_done() && rows.size() < 2; ++step) {
-        reader.read_next();
-        reader.skip_rest_of_file(); // a long list of submitters has no hand-ins
-        std::erase_if(rows,
-                      [](const HandInRow& row) { return !row.has_hand_in() && row.status != HandInStatus::Damaged; });
-    }
-    return std::move(reader.download());
+    Resumable<> reading = reader.read_paths(paths);
+    while (!reading.step() && reader.opened_count() < kMaxFiles && std::ranges::count_if(rows, is_hand_in) < 2)
+        co_await kStepEffort;
+    std::erase_if(rows, std::not_fn(is_hand_in));
+    co_return std::move(reader.download());
 }
 
 } // namespace app

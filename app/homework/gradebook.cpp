@@ -14,7 +14,8 @@ namespace {
 
 std::optional<std::size_t> column_named(const Sheet& sheet, std::initializer_list<std::string_view> names) {
     const std::vector<std::string>& header = sheet.records.front().cells;
-    for (std::size_t column = 0; column < header.size(); ++column) {
+    for (std::size_t column = 0; column < std::min(header.size(), kMaxHeaderColumns); ++column) {
+        if (header[column].size() > kMaxHeaderBytes) continue;
         if (std::ranges::count(names, folded_name(header[column]), folded_name) > 0) return column;
     }
     return std::nullopt;
@@ -73,25 +74,28 @@ file::Problem problem_of_groups() {
 
 } // namespace
 
-std::optional<Gradebook> Gradebook::recognize(const Sheet& sheet, const std::string& file) {
-    if (sheet.records.empty() || sheet.records.size() > kDownloadReadingLimits.files) return std::nullopt;
+Resumable<std::optional<Gradebook>> Gradebook::recognize(const Sheet& sheet, const std::string& file) {
+    if (sheet.records.empty() || sheet.records.size() > kDownloadReadingLimits.files) co_return std::nullopt;
     Gradebook book;
     book.file_ = file;
-    book.sheet_ = sheet;
-    const bool is_recognized = book.read_canvas() || book.read_moodle();
-    if (!is_recognized || book.students_.empty()) return std::nullopt;
+    const bool is_from_canvas = co_await book.read_canvas(sheet);
+    if (!is_from_canvas) {
+        co_await book.read_moodle(sheet);
+    }
+    if (book.students_.empty()) co_return std::nullopt;
+    book.sheet_ = co_await copy_of(sheet);
     // filled() makes every record as wide as the header.
     if (sheet.records.front().cells.size() > kMaxSheetCells / sheet.records.size()) {
         book.problem_ = {"line 1",
                          fmt::format("has too many columns, expected a table of at most {} cells", kMaxSheetCells)};
     }
     if (!sheet.is_decoded) book.problem_ = {sheet.legacy_line, "is not UTF-8, expected its encoding to be named"};
-    return book;
+    co_return book;
 }
 
-bool Gradebook::read_moodle() {
-    std::optional<MoodleWorksheet> worksheet = read_moodle_worksheet(sheet_);
-    if (!worksheet) return false;
+Resumable<> Gradebook::read_moodle(const Sheet& sheet) {
+    std::optional<MoodleWorksheet> worksheet = co_await read_moodle_worksheet(sheet);
+    if (!worksheet) co_return;
     is_moodle_ = true;
     is_anonymous_ = worksheet->is_anonymous;
     students_ = std::move(worksheet->students);
@@ -99,30 +103,30 @@ bool Gradebook::read_moodle() {
     if (worksheet->grade_column) {
         grade_column_ = *worksheet->grade_column;
     } else {
-        problem_ = {fmt::format("line {}", sheet_.records[students_.front().record].line),
+        problem_ = {fmt::format("line {}", sheet.records[students_.front().record].line),
                     "has no maximum grade, expected an assignment whose grade type is Point"};
     }
     // The download of a group assignment has the ids of groups, which may equal those of other participants.
     if (worksheet->has_groups) problem_ = problem_of_groups();
-    return true;
 }
 
 // Canvas does not translate these words. The columns are those of its lib/gradebook_exporter.rb.
-bool Gradebook::read_canvas() {
-    const auto id = column_named(sheet_, {"ID"});
-    const auto section = column_named(sheet_, {"Section"});
-    const bool begins_with_name = column_named(sheet_, {"Student", "LastName"}) == 0U;
-    if (!id || !section || !begins_with_name) return false;
-    const std::vector<ColumnKind> columns = column_kinds(sheet_.records.front());
-    for (std::size_t i = 1; i < sheet_.records.size(); ++i) {
-        const Sheet::Record& record = sheet_.records[i];
+Resumable<bool> Gradebook::read_canvas(const Sheet& sheet) {
+    const auto id = column_named(sheet, {"ID"});
+    const auto section = column_named(sheet, {"Section"});
+    const bool begins_with_name = column_named(sheet, {"Student", "LastName"}) == 0U;
+    if (!id || !section || !begins_with_name) co_return false;
+    const std::vector<ColumnKind> columns = column_kinds(sheet.records.front());
+    for (std::size_t i = 1; i < sheet.records.size(); ++i) {
+        const Sheet::Record& record = sheet.records[i];
         if (file::is_same_name(record[0], "Points Possible")) points_record_ = i;
         Account account = account_in_record(columns, record);
         account.platform = "canvas";
         account.id = trailing_digits(record[*id]);
         if (!account.id.empty()) students_.push_back({account, i});
+        co_await record.effort();
     }
-    return true;
+    co_return true;
 }
 
 std::vector<std::string> Gradebook::assignments() const {
@@ -152,21 +156,26 @@ bool Gradebook::is_from_group(const HandInRow& row) const {
     return row.account.platform == "moodle" && possible_groups_.contains(moodle_name_key(row.account.name));
 }
 
-void Gradebook::check_for_groups(std::span<const HandInRow> rows) {
-    const auto from_moodle =
-        std::ranges::count_if(rows, [](const HandInRow& row) { return row.account.platform == "moodle"; });
-    const auto from_groups = std::ranges::count_if(rows, [&](const HandInRow& row) { return is_from_group(row); });
+Resumable<> Gradebook::check_for_groups(std::span<const HandInRow> rows) {
+    std::size_t from_moodle = 0;
+    std::size_t from_groups = 0;
+    for (const HandInRow& row : rows) {
+        if (row.account.platform == "moodle") ++from_moodle;
+        if (is_from_group(row)) ++from_groups;
+        co_await kRowEffort;
+    }
     // A few such rows prove nothing, because a marker may have made a submission to try the assignment.
     problem_with_rows_ = 2 * from_groups > from_moodle ? std::optional(problem_of_groups()) : std::nullopt;
 }
 
-void Gradebook::match(std::vector<HandInRow>& rows) const {
+Resumable<> Gradebook::match(std::vector<HandInRow>& rows) const {
     AccountIndex by_id;
     AccountIndex by_text;
     for (const ListedStudent& student : students_) {
         by_id.try_emplace(student.account.id, std::set{&student});
         for (const std::string& text : {student.account.email, student.account.number, student.account.name})
             by_text[search_key(text)].insert(&student);
+        co_await kRowEffort;
     }
     const auto student_of = [&](const HandInRow& row) -> const ListedStudent* {
         if (row.account.platform != students_.front().account.platform) return listed_student(by_text, row);
@@ -184,10 +193,12 @@ void Gradebook::match(std::vector<HandInRow>& rows) const {
         } else if (!row.tasks.empty()) {
             row.flags.insert(HandInFlag::NotListed);
         }
+        co_await kRowEffort;
     }
     for (const ListedStudent& student : students_) {
         const bool has_no_row = present.insert(student.account.id).second;
         if (has_no_row) rows.push_back({.account = student.account, .status = HandInStatus::Missing});
+        co_await kRowEffort;
     }
 }
 
@@ -209,8 +220,9 @@ std::optional<std::string> Gradebook::new_cell(const ListedStudent& student,
     return grade_cell(grade->second * (platform_maximum > 0 ? platform_maximum : max_points / 100.0));
 }
 
-std::map<std::string, std::string> Gradebook::differing_grades(const std::map<std::string, double>& grades,
-                                                               const std::string& header, int max_points) const {
+Resumable<std::map<std::string, std::string>> Gradebook::differing_grades(const std::map<std::string, double>& grades,
+                                                                          const std::string& header,
+                                                                          int max_points) const {
     const std::size_t column = column_for(header);
     std::map<std::string, std::string> differing;
     for (const ListedStudent& student : students_) {
@@ -218,35 +230,41 @@ std::map<std::string, std::string> Gradebook::differing_grades(const std::map<st
         const std::optional<std::string> cell = new_cell(student, grades, column, max_points);
         if (!earlier.empty() && cell && !is_same_grade(earlier, *cell))
             differing[student.account.id] = file::printable(earlier);
+        co_await kRowEffort;
     }
-    return differing;
+    co_return differing;
 }
 
 // Returns a copy in which every record has a cell for the grade.
-Sheet Gradebook::sheet_with_column(const std::string& header, int max_points) const {
-    Sheet sheet = sheet_;
+Resumable<Sheet> Gradebook::sheet_with_column(const std::string& header, int max_points) const {
+    Sheet sheet = co_await copy_of(sheet_);
     const std::size_t width = sheet.records.front().cells.size();
     const std::size_t column = column_for(header);
-    for (Sheet::Record& record : sheet.records)
+    for (Sheet::Record& record : sheet.records) {
         record.cells.resize(std::max({record.cells.size(), width, column + 1}));
+        co_await record.effort();
+    }
     const bool is_new_column = column == width;
     if (is_new_column) {
         if (points_record_ > 0) sheet.records[points_record_].cells[column] = grade_cell(max_points / 100.0);
         const bool looks_like_formula = header.find_first_of("=+-@") == 0;
         sheet.records.front().cells[column] = looks_like_formula ? '\'' + header : header;
     }
-    return sheet;
+    co_return sheet;
 }
 
-std::string Gradebook::filled(const std::map<std::string, double>& grades, const std::string& header,
-                              int max_points) const {
-    Sheet sheet = sheet_with_column(header, max_points);
+Resumable<std::string> Gradebook::filled(const std::map<std::string, double>& grades, const std::string& header,
+                                         int max_points) const {
+    Sheet sheet = co_await sheet_with_column(header, max_points);
     const std::size_t column = column_for(header);
     for (const ListedStudent& student : students_) {
         if (auto cell = new_cell(student, grades, column, max_points))
             sheet.records[student.record].cells[column] = std::move(*cell);
+        co_await kRowEffort;
     }
-    return write_csv(sheet);
+    std::string csv = co_await write_csv(sheet);
+    co_await dispose_of(sheet.records);
+    co_return csv;
 }
 
 std::map<std::string, std::size_t> Gradebook::records_by_id() const {
@@ -282,7 +300,7 @@ Gradebook::Corrections Gradebook::adopt_corrections(const Gradebook& earlier,
     if (earlier.is_moodle_ != is_moodle_ || earlier.problem_ || (!is_moodle_ && !earlier.has_column(header))) return {};
     const std::size_t column = column_for(header);
     const std::size_t earlier_column = earlier.column_for(header);
-    sheet_ = sheet_with_column(header, max_points);
+    sheet_ = sheet_with_column(header, max_points).finish();
     // The comments are in Moodle's last column, if the assignment has them.
     const std::vector<std::string>& headers = sheet_.records.front().cells;
     const std::size_t last = headers.size() - 1;

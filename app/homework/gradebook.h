@@ -8,7 +8,7 @@ namespace app {
 class Gradebook {
   public:
     // Returns nullopt unless the sheet is from Moodle or Canvas.
-    static std::optional<Gradebook> recognize(const Sheet& sheet, const std::string& file);
+    static Resumable<std::optional<Gradebook>> recognize(const Sheet& sheet, const std::string& file);
 
     const std::string& file() const { return file_; }
     bool is_moodle() const { return is_moodle_; }
@@ -16,7 +16,7 @@ class Gradebook {
     // Returns why the grades cannot be filled in, or nullopt if they can.
     const std::optional<file::Problem>& problem() const { return problem_ ? problem_ : problem_with_rows_; }
     // Finds out whether the rows are the work of groups, which is a problem() until the next call.
-    void check_for_groups(std::span<const HandInRow> rows);
+    Resumable<> check_for_groups(std::span<const HandInRow> rows);
 
     const std::vector<ListedStudent>& students() const { return students_; }
 
@@ -29,15 +29,16 @@ class Gradebook {
     // Gives each row the account and status of its student in the gradebook, or the flag NotListed. Adds a row for each
     // student who has handed in nothing. A row from another platform is matched by its email, number or name, if that
     // is unique.
-    void match(std::vector<HandInRow>& rows) const;
+    Resumable<> match(std::vector<HandInRow>& rows) const;
 
     // Returns the CSV with these grades, each from 0 to 1 and keyed by the account's id, scaled to the platform's
     // maximum. All other cells stay, and so does that of an excused student. For Canvas, `header` names the column; if
     // it is new, it is worth `max_points` hundredths.
-    std::string filled(const std::map<std::string, double>& grades, const std::string& header, int max_points) const;
+    Resumable<std::string> filled(const std::map<std::string, double>& grades, const std::string& header,
+                                  int max_points) const;
     // Returns the cells that filled() would overwrite with a different grade, keyed by the account's id.
-    std::map<std::string, std::string> differing_grades(const std::map<std::string, double>& grades,
-                                                        const std::string& header, int max_points) const;
+    Resumable<std::map<std::string, std::string>> differing_grades(const std::map<std::string, double>& grades,
+                                                                   const std::string& header, int max_points) const;
 
     // Returns whether `earlier` has a student, or a cell outside the grades of `header`, for which this gradebook has
     // nothing. It is then that of another class or assignment, and adopt_corrections() would not save its grades.
@@ -54,14 +55,14 @@ class Gradebook {
                                   const std::string& header, int max_points);
 
   private:
-    // Each returns whether the sheet is from its platform.
-    bool read_moodle();
-    bool read_canvas();
+    // Each finds no students unless the sheet is from its platform. read_canvas() returns whether it is.
+    Resumable<> read_moodle(const Sheet& sheet);
+    Resumable<bool> read_canvas(const Sheet& sheet);
 
     bool is_from_group(const HandInRow& row) const;
     std::map<std::string, std::size_t> records_by_id() const;
     std::size_t column_for(const std::string& header) const;
-    Sheet sheet_with_column(const std::string& header, int max_points) const;
+    Resumable<Sheet> sheet_with_column(const std::string& header, int max_points) const;
     std::optional<std::string> new_cell(const ListedStudent& student, const std::map<std::string, double>& grades,
                                         std::size_t column, int max_points) const;
 

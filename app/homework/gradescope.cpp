@@ -71,15 +71,13 @@ GradescopeMetadata with_account_ids(GradescopeMetadata metadata) {
     return metadata;
 }
 
-} // namespace
-
 // Follows the events of libyaml, and keeps no more than the path to the current value.
 //
 //   submission_123:
 //     :submitters:
 //     - :name: Ada Lovelace
 //       :sid: '1815'
-class GradescopeReader::ExportReader {
+class ExportReader {
   public:
     ExportReader(std::string_view yaml, std::size_t max_submitters) : max_submitters_(max_submitters) {
         yaml_parser_initialize(&parser_);
@@ -89,21 +87,23 @@ class GradescopeReader::ExportReader {
     ExportReader& operator=(const ExportReader&) = delete;
     ~ExportReader() { yaml_parser_delete(&parser_); }
 
-    std::optional<GradescopeMetadata> read_part() {
+    Resumable<MetadataOutcome> read() {
         constexpr std::size_t kMaxDepth = 64;
-        constexpr std::size_t kCharactersPerPart = 200'000;
-        for (const std::size_t end = position_ + kCharactersPerPart; position_ < end;) {
+        std::size_t position = 0; // in characters
+        for (bool is_at_end = false; !is_at_end;) {
             yaml_event_t event;
-            if (yaml_parser_parse(&parser_, &event) == 0) return {{std::move(submitters_), MetadataOutcome::Malformed}};
-            const bool is_at_end = event.type == YAML_STREAM_END_EVENT;
-            position_ = event.end_mark.index;
+            if (yaml_parser_parse(&parser_, &event) == 0) co_return MetadataOutcome::Malformed;
+            is_at_end = event.type == YAML_STREAM_END_EVENT;
+            const std::size_t begin = std::exchange(position, std::max(position, event.end_mark.index));
             handle(event);
             yaml_event_delete(&event);
-            if (path_.size() > kMaxDepth || count_ > max_submitters_) return {{{}, MetadataOutcome::TooLarge}};
-            if (is_at_end) return {{std::move(submitters_), MetadataOutcome::Read}};
+            if (path_.size() > kMaxDepth || count_ > max_submitters_) co_return MetadataOutcome::TooLarge;
+            co_await Effort{position - begin};
         }
-        return std::nullopt;
+        co_return MetadataOutcome::Read;
     }
+
+    Submitters take_submitters() { return std::move(submitters_); }
 
   private:
     struct Collection {
@@ -152,28 +152,24 @@ class GradescopeReader::ExportReader {
     }
 
     yaml_parser_t parser_{};
-    std::size_t position_ = 0; // in characters
     std::size_t max_submitters_;
     std::size_t count_ = 0;
     std::vector<Collection> path_;
     Submitters submitters_;
 };
 
-GradescopeReader::GradescopeReader(std::string text, std::size_t max_submitters)
-    : text_(std::move(text)), max_submitters_(max_submitters) {
-    if (text_.starts_with(kByteOrderMark)) text_.erase(0, kByteOrderMark.size());
-    const std::size_t first = text_.find_first_not_of(" \t\r\n");
-    const bool is_json = first != std::string::npos && text_[first] == '{';
-    if (!is_json) export_ = std::make_unique<ExportReader>(text_, max_submitters);
-}
+} // namespace
 
-GradescopeReader::~GradescopeReader() = default;
-
-std::optional<GradescopeMetadata> GradescopeReader::read_part() {
-    std::optional<GradescopeMetadata> metadata =
-        export_ ? export_->read_part() : read_autograder_metadata(text_, max_submitters_);
-    if (!metadata) return std::nullopt;
-    return with_account_ids(std::move(*metadata));
+Resumable<GradescopeMetadata> read_gradescope_metadata(std::string_view text, std::size_t max_submitters) {
+    if (text.starts_with(kByteOrderMark)) text.remove_prefix(kByteOrderMark.size());
+    const std::size_t first = text.find_first_not_of(" \t\r\n");
+    const bool is_json = first != std::string_view::npos && text[first] == '{';
+    if (is_json) co_return with_account_ids(read_autograder_metadata(text, max_submitters));
+    ExportReader reader(text, max_submitters);
+    GradescopeMetadata metadata;
+    metadata.outcome = co_await reader.read();
+    metadata.submitters = reader.take_submitters();
+    co_return with_account_ids(std::move(metadata));
 }
 
 } // namespace app

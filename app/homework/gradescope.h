@@ -1,8 +1,6 @@
 // Reads Gradescope's list of who has submitted each folder.
 #pragma once
 
-#include <memory>
-
 #include "app/homework/accounts.h"
 
 namespace app {
@@ -17,25 +15,8 @@ struct GradescopeMetadata {
     Outcome outcome = Outcome::Read;
 };
 
-// Reads submission_metadata.yml of an export, or submission_metadata.json of an autograder. An export includes all
-// results of the class, which would take longer than a frame, so it is read in parts. YAML's aliases are not expanded.
-class GradescopeReader {
-  public:
-    GradescopeReader(std::string text, std::size_t max_submitters);
-    GradescopeReader(const GradescopeReader&) = delete;
-    GradescopeReader& operator=(const GradescopeReader&) = delete;
-    ~GradescopeReader();
-
-    // Reads the next part, and returns the result after the last one. Do not call it again then.
-    std::optional<GradescopeMetadata> read_part();
-    const std::string& text() const { return text_; }
-
-  private:
-    class ExportReader;
-
-    std::string text_;
-    std::size_t max_submitters_;
-    std::unique_ptr<ExportReader> export_; // null for JSON; it points into `text_`
-};
+// Reads submission_metadata.yml of an export, which includes all results of the class, or submission_metadata.json of
+// an autograder. YAML's aliases are not expanded.
+Resumable<GradescopeMetadata> read_gradescope_metadata(std::string_view text, std::size_t max_submitters);
 
 } // namespace app

@@ -3,7 +3,6 @@
 #include "app/framework/file_types.h"
 #include "app/practice/practice_state.h"
 #include "app/system/os/atomic_file.h"
-#include "app/system/text_hash.h"
 #include "raft/lesson/lesson_json.h"
 
 namespace app {
@@ -33,17 +32,29 @@ std::vector<std::string> fingerprints_in(const Download& found) {
     return fingerprints;
 }
 
+// Returns the hand-in if it is the only thing that was found, and may be the user's own.
+// Only a teacher has a gradebook, a form, or hand-ins in a folder.
+std::optional<HandIn> lone_hand_in(const Download& found) {
+    if (found.gradebook || found.rows.size() != 1) return std::nullopt;
+    const HandInRow& row = found.rows.front();
+    const bool is_in_form = row.line != 0;
+    const bool is_in_folder = row.file.find('/') != std::string::npos;
+    if (!row.has_hand_in() || is_in_form || is_in_folder) return std::nullopt;
+    return row.hand_in;
+}
+
 } // namespace
 
 std::optional<Action> hand_ins_in_files(std::span<const std::string> paths) {
-    const Download found = peek(find_assignment_among(paths).others);
-    if (found.rows.empty() && !found.gradebook) return std::nullopt;
-    return OpenHandIns{{}, {paths.begin(), paths.end()}, "", fingerprints_in(found), lone_hand_in(found)};
+    return peek_at_hand_ins({paths.begin(), paths.end()}, /*are_for_marking=*/false).finish();
 }
 
 std::optional<Action> hand_ins_in_text(std::string_view text) {
-    if (!contains_hand_in(text)) return std::nullopt;
-    const Download found = read_pasted_hand_ins(text, "");
+    constexpr std::size_t kMaxHandIns = 2; // enough to tell whether there is only one
+    Download found;
+    for (std::optional<HandIn>& hand_in : read_hand_ins(text, kMaxHandIns).finish())
+        found.rows.push_back({.hand_in = std::move(hand_in).value_or(HandIn{})});
+    if (found.rows.empty()) return std::nullopt;
     return OpenHandIns{{}, {}, std::string(text), fingerprints_in(found), lone_hand_in(found)};
 }
 
@@ -70,22 +81,12 @@ SortedPaths find_assignment_among(std::span<const std::string> paths) {
     return sorted;
 }
 
-Download read_pasted_hand_ins(std::string_view text, const std::string& file_name) {
-    // The hash stands for a path, so that pasting the same text twice adds no rows.
-    const std::string path = std::to_string(hash_of_text(0, text));
-    Download pasted;
-    add_rows({.file = file_name, .path = path}, text, pasted.rows);
-    return pasted;
-}
-
-// Only a teacher has a gradebook, a form, or hand-ins in a folder.
-std::optional<HandIn> lone_hand_in(const Download& found) {
-    if (found.gradebook || found.rows.size() != 1) return std::nullopt;
-    const HandInRow& row = found.rows.front();
-    const bool is_in_form = row.line != 0;
-    const bool is_in_folder = row.file.find('/') != std::string::npos;
-    if (!row.has_hand_in() || is_in_form || is_in_folder) return std::nullopt;
-    return row.hand_in;
+Resumable<std::optional<OpenHandIns>> peek_at_hand_ins(std::vector<std::string> paths, bool are_for_marking) {
+    SortedPaths sorted = find_assignment_among(paths);
+    const Download found = co_await peek(std::move(sorted.others));
+    if (found.rows.empty() && !found.gradebook && !are_for_marking) co_return std::nullopt;
+    OpenHandIns open{{}, std::move(paths), "", fingerprints_in(found), lone_hand_in(found)};
+    co_return open;
 }
 
 } // namespace app

@@ -31,10 +31,7 @@ struct SortedPaths {
 };
 SortedPaths find_assignment_among(std::span<const std::string> paths);
 
-// `file_name` is what the table of marks shows as their file.
-Download read_pasted_hand_ins(std::string_view text, const std::string& file_name);
-
-// Returns the hand-in if it is the only thing that was found, and may be the user's own.
-std::optional<HandIn> lone_hand_in(const Download& found);
+// Returns nullopt if the files have neither hand-ins nor a gradebook, unless they `are_for_marking`.
+Resumable<std::optional<OpenHandIns>> peek_at_hand_ins(std::vector<std::string> paths, bool are_for_marking);
 
 } // namespace app

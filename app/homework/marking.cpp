@@ -4,6 +4,7 @@
 #include <iterator>
 #include <utility>
 
+#include "app/homework/assignment/student_names.h"
 #include "app/system/text_hash.h"
 
 namespace app {
@@ -18,13 +19,19 @@ std::string origin_key(const HandInRow& row) {
     return row.path + ':' + std::to_string(row.line) + ':' + row.identity() + write_hand_in(row.hand_in);
 }
 
-// Returns the line and the hand-in of each response to a form that has one.
-std::set<std::string> responses_among(std::span<const HandInRow> rows) {
-    std::set<std::string> responses;
-    for (const HandInRow& row : rows) {
-        if (row.line != 0 && row.has_hand_in()) responses.insert(std::to_string(row.line) + ':' + hand_in_hash(row));
-    }
-    return responses;
+// Returns the line and the hand-in of a response to a form, or an empty string if the row is none or has none.
+std::string response_key(const HandInRow& row) {
+    return row.line != 0 && row.has_hand_in() ? std::to_string(row.line) + ':' + hand_in_hash(row) : "";
+}
+
+std::string search_text_of(const HandInRow& row) {
+    const auto& [platform, id, name, number, email] = row.account;
+    return folded_name(row.is_anonymous ? id
+                                        : row.hand_in.student + '/' + name + '/' + id + '/' + number + '/' + email);
+}
+
+Resumable<Download> already_read(Download download) {
+    co_return download;
 }
 
 // Returns the indexes of the rows: first those that need attention, then the missing students, then the rest.
@@ -43,13 +50,9 @@ std::vector<std::size_t> by_urgency(std::span<const HandInRow> rows) {
     return order;
 }
 
-std::string identity_of(const HandInRow& row) {
-    return row.identity();
-}
-
 // Returns the indexes of the rows, grouped by their keys. Rows without a known student are left out.
-std::vector<std::vector<std::size_t>> rows_by(std::string (*key_of)(const HandInRow&),
-                                              std::span<const HandInRow> rows) {
+Resumable<std::vector<std::vector<std::size_t>>> rows_by(std::string (*key_of)(const HandInRow&),
+                                                         std::span<const HandInRow> rows) {
     std::vector<std::vector<std::size_t>> groups;
     std::map<std::string, std::size_t> index_by_key;
     for (std::size_t row = 0; row < rows.size(); ++row) {
@@ -57,16 +60,18 @@ std::vector<std::vector<std::size_t>> rows_by(std::string (*key_of)(const HandIn
         const auto [entry, is_new] = index_by_key.emplace(key_of(rows[row]), groups.size());
         if (is_new) groups.emplace_back();
         groups[entry->second].push_back(row);
+        co_await kRowEffort;
     }
-    return groups;
+    co_return groups;
 }
 
 // The program names a hand-in's file after its student, so anonymous files are numbered instead.
-void number_anonymous_files(std::vector<HandInRow>& rows) {
+Resumable<> number_anonymous_files(std::vector<HandInRow>& rows) {
     std::map<std::string, int> counts; // by account
     for (HandInRow& row : rows) {
         if (row.is_anonymous && !row.file.empty())
             row.file = row.account.id + '-' + std::to_string(++counts[row.account.id]);
+        co_await kRowEffort;
     }
 }
 
@@ -93,24 +98,28 @@ void prefer_last_upload(std::span<HandInRow* const> rows) {
 }
 
 // `student` has the indexes of one student's rows.
-void apply_teacher_choices(const HandInChoices& choices, std::span<const std::size_t> student,
-                           std::vector<HandInRow>& rows) {
+Resumable<> apply_teacher_choices(const HandInChoices& choices, std::span<const std::size_t> student,
+                                  std::vector<HandInRow>& rows) {
     std::set<std::string> present;
-    for (const std::size_t row : student)
+    for (const std::size_t row : student) {
         present.insert(hand_in_hash(rows[row]));
+        co_await kRowEffort;
+    }
     for (const std::size_t row : student) {
         const auto choice = choices.find(hand_in_hash(rows[row]));
         const bool is_set_aside =
             choice != choices.end() && choice->second != choice->first && present.contains(choice->second);
         if (is_set_aside && !rows[row].tasks.empty()) supersede_row(rows[row]);
+        co_await kRowEffort;
     }
 }
 
-void choose_among_resubmissions(const Assignment& assignment, const HandInChoices& choices,
-                                std::vector<HandInRow>& rows) {
-    for (const std::vector<std::size_t>& student : rows_by(identity_of, rows)) {
+Resumable<> choose_among_resubmissions(const Assignment& assignment, const HandInChoices& choices,
+                                       std::vector<HandInRow>& rows) {
+    const std::vector<std::vector<std::size_t>> students = co_await rows_by(identity_of, rows);
+    for (const std::vector<std::size_t>& student : students) {
         if (student.size() == 1) continue;
-        apply_teacher_choices(choices, student, rows);
+        co_await apply_teacher_choices(choices, student, rows);
         std::vector<HandInRow*> with_total;
         for (const std::size_t row : student) {
             if (total_points(assignment, rows[row])) with_total.push_back(&rows[row]);
@@ -128,7 +137,12 @@ std::string recipient_key(const HandInRow& row) {
 
 void Marking::invalidate() {
     is_compared_ = false;
-    results_ = {};
+    work_.reset();
+}
+
+const Marking::Results& Marking::results() const {
+    static const Results kNone;
+    return is_compared_ ? results_ : kNone;
 }
 
 void Marking::set_assignment(Assignment assignment) {
@@ -141,29 +155,37 @@ void Marking::set_assignment(Assignment assignment) {
     invalidate();
 }
 
-void Marking::add(DownloadReader reader) {
-    readers_.push_back(std::move(reader));
+void Marking::add(Resumable<Download> reading) {
+    readings_.push_back(std::move(reading));
     invalidate();
 }
 
+void Marking::add(Download download) {
+    invalidate();
+    merge(download).finish();
+}
+
 // A table in a legacy encoding may come again: decoded differently, or saved as UTF-8. Its rows then have other names,
-// so the earlier ones must go.
-void Marking::remove_tables_replaced_by(const Download& download) {
-    if (received_.legacy_tables.empty()) return;
-    const std::set<std::string> new_responses = responses_among(download.rows);
-    std::erase_if(received_.legacy_tables, [&](const auto& entry) {
-        const auto is_its_row = [&](const HandInRow& row) { return row.legacy_table == entry.first; };
-        std::vector<HandInRow> its_rows;
-        std::ranges::copy_if(received_.rows, std::back_inserter(its_rows), is_its_row);
-        const std::set<std::string> responses = responses_among(its_rows);
-        const bool comes_again = download.legacy_tables.contains(entry.first) ||
-                                 (!responses.empty() && std::ranges::includes(new_responses, responses));
-        if (comes_again) {
-            std::erase_if(received_.rows, is_its_row);
-            marked_count_ = 0;
-        }
-        return comes_again || (entry.second.is_gradebook && download.gradebook.has_value());
-    });
+// so the earlier ones must go. Returns the keys of such tables.
+Resumable<std::set<std::uint64_t>> Marking::tables_replaced_by(const Download& download) const {
+    std::set<std::uint64_t> replaced;
+    if (received_.legacy_tables.empty()) co_return replaced;
+    std::set<std::string> new_responses;
+    for (const HandInRow& row : download.rows) {
+        new_responses.insert(response_key(row));
+        co_await kRowEffort;
+    }
+    std::map<std::uint64_t, bool> has_all_responses; // by the tables that have any
+    for (const HandInRow& row : received_.rows) {
+        const std::string response = response_key(row);
+        if (!response.empty())
+            has_all_responses.try_emplace(row.legacy_table, true).first->second &= new_responses.contains(response);
+        co_await kRowEffort;
+    }
+    for (const auto& [key, table] : received_.legacy_tables) {
+        if (download.legacy_tables.contains(key) || has_all_responses[key]) replaced.insert(key);
+    }
+    co_return replaced;
 }
 
 const LegacyTable* Marking::find_undecoded_table() const {
@@ -174,66 +196,103 @@ const LegacyTable* Marking::find_undecoded_table() const {
 }
 
 void Marking::choose_encoding(std::uint64_t table, const LegacyEncoding& encoding) {
-    add(DownloadReader::read_again(received_.legacy_tables.at(table), encoding));
+    add(read_again(received_.legacy_tables.at(table), encoding));
 }
 
-// A table that is added a second time keeps the encoding that the teacher has chosen.
-void Marking::add_keeping_encodings(Download download) {
-    std::map<std::uint64_t, const LegacyEncoding*> chosen;
-    for (const auto& [key, table] : legacy_tables()) {
-        if (table.is_decoded && download.legacy_tables.contains(key)) chosen[key] = table.encoding;
-    }
-    add(std::move(download));
-    for (const auto& [key, encoding] : chosen)
-        choose_encoding(key, *encoding);
-}
-
-void Marking::add(Download download) {
-    remove_tables_replaced_by(download);
-    received_.legacy_tables.merge(download.legacy_tables);
+// It changes nothing before its last step, so it may be cancelled.
+Resumable<> Marking::merge(Download& download) {
+    const std::set<std::uint64_t> replaced = co_await tables_replaced_by(download);
+    const auto is_replaced = [&](const HandInRow& row) { return replaced.contains(row.legacy_table); };
     std::set<std::string> known;
-    for (const HandInRow& row : received_.rows)
-        known.insert(origin_key(row));
-    for (HandInRow& row : download.rows) {
-        if (known.empty() || !known.contains(origin_key(row))) received_.rows.push_back(std::move(row));
+    for (const HandInRow& row : received_.rows) {
+        if (!download.rows.empty() && !is_replaced(row)) known.insert(origin_key(row));
+        co_await kRowEffort;
     }
+    std::vector<HandInRow*> new_rows;
+    for (HandInRow& row : download.rows) {
+        if (known.empty() || !known.contains(origin_key(row))) new_rows.push_back(&row);
+        co_await kRowEffort;
+    }
+
+    if (!replaced.empty()) {
+        for (HandInRow& row : discarded_.emplace_back(std::exchange(received_.rows, {}))) {
+            if (!is_replaced(row)) received_.rows.push_back(std::move(row));
+        }
+        marked_count_ = 0;
+    }
+    std::erase_if(received_.legacy_tables, [&](const auto& entry) {
+        return replaced.contains(entry.first) || (entry.second.is_gradebook && download.gradebook.has_value());
+    });
+    received_.legacy_tables.merge(download.legacy_tables);
+    if (received_.rows.empty()) {
+        received_.rows.swap(download.rows);
+    } else {
+        received_.rows.reserve(received_.rows.size() + new_rows.size());
+        for (HandInRow* row : new_rows)
+            received_.rows.push_back(std::move(*row));
+    }
+    discarded_.push_back(std::move(download.rows));
     received_.submitters.merge(download.submitters);
     if (download.gradebook) {
         received_.gradebook = std::move(download.gradebook);
         column_.reset();
         replaces_grades_ = false;
     }
-    invalidate();
+}
+
+// A table that is added a second time keeps the encoding that the teacher has chosen.
+Resumable<> Marking::merge_first_download() {
+    Download& download = readings_.front().result();
+    std::map<std::uint64_t, const LegacyEncoding*> chosen;
+    for (const auto& [key, table] : download.legacy_tables) {
+        const auto earlier = legacy_tables().find(key);
+        if (table.encoding == nullptr && earlier != legacy_tables().end() && earlier->second.is_decoded)
+            chosen[key] = earlier->second.encoding;
+    }
+    co_await merge(download);
+    readings_.pop_front();
+    for (const auto& [key, encoding] : chosen)
+        readings_.push_front(read_again(legacy_tables().at(key), *encoding));
+}
+
+Resumable<> Marking::free_discarded() {
+    for (; !discarded_.empty(); discarded_.pop_front())
+        co_await dispose_of(discarded_.front());
 }
 
 void Marking::clear() {
-    cleared_ = Cleared{std::exchange(readers_, {}), std::exchange(received_, {}), column_};
+    forget_cleared();
+    cleared_ = Cleared{std::exchange(readings_, {}), std::exchange(received_, {}), column_};
     marked_count_ = 0;
+}
+
+void Marking::forget_cleared() {
     invalidate();
+    if (cleared_) discarded_.push_back(std::move(cleared_->received.rows));
+    cleared_.reset();
 }
 
 void Marking::undo_clear() {
+    invalidate();
     Cleared cleared = std::move(*cleared_);
     cleared_.reset();
-    std::ranges::move(cleared.readers, std::back_inserter(readers_));
+    std::ranges::move(cleared.readings, std::back_inserter(readings_));
     if (!received_.gradebook) column_ = std::move(cleared.column);
     marked_count_ = 0;
-    add(std::exchange(received_, std::move(cleared.received)));
+    readings_.push_front(already_read(std::exchange(received_, std::move(cleared.received))));
 }
 
 void Marking::step() {
-    if (!readers_.empty()) {
-        DownloadReader& reader = readers_.front();
-        if (reader.is_done()) {
-            add_keeping_encodings(std::move(reader.download()));
-            readers_.pop_front();
-        } else {
-            reader.read_next();
-        }
+    if (work_) {
+        if (work_->step()) work_.reset();
+    } else if (!discarded_.empty()) {
+        work_ = free_discarded();
+    } else if (!readings_.empty()) {
+        if (readings_.front().step()) work_ = merge_first_download();
     } else if (marked_count_ < received_.rows.size()) {
         mark_row(*assignment_, received_.rows[marked_count_++]);
     } else {
-        compare();
+        work_ = compare();
     }
 }
 
@@ -250,8 +309,10 @@ void Marking::set_replaces_grades(bool replaces) {
 
 HandInChoices Marking::choices_for(std::size_t row) const {
     HandInChoices choices;
-    for (const HandInRow& other : rows()) {
-        if (other.identity() == rows()[row].identity()) choices[hand_in_hash(other)] = hand_in_hash(rows()[row]);
+    const std::vector<std::string>& identities = results().identities;
+    const std::string chosen = hand_in_hash(rows()[row]);
+    for (std::size_t other = 0; other < identities.size(); ++other) {
+        if (identities[other] == identities[row]) choices[hand_in_hash(rows()[other])] = chosen;
     }
     return choices;
 }
@@ -269,49 +330,65 @@ void Marking::set_choices(HandInChoices choices) {
 }
 
 // Gives each row its student's account.
-void Marking::identify_students(std::vector<HandInRow>& rows) {
+Resumable<> Marking::identify_students(std::vector<HandInRow>& rows) {
     std::set<std::string> listed;
     if (can_fill_gradebook()) {
-        for (const ListedStudent& student : gradebook()->students())
+        for (const ListedStudent& student : gradebook()->students()) {
             listed.insert(student.account.key());
+            co_await kRowEffort;
+        }
     }
-    assign_accounts(rows, received_.submitters, listed);
-    if (received_.gradebook) received_.gradebook->check_for_groups(rows);
-    if (can_fill_gradebook()) gradebook()->match(rows);
-    number_anonymous_files(rows);
+    co_await assign_accounts(rows, received_.submitters, listed);
+    if (received_.gradebook) co_await received_.gradebook->check_for_groups(rows);
+    if (can_fill_gradebook()) co_await gradebook()->match(rows);
+    co_await number_anonymous_files(rows);
     for (HandInRow& row : rows) {
         const auto table = legacy_tables().find(row.legacy_table);
         if (table != legacy_tables().end() && !table->second.is_decoded && row.account.id.empty())
             row.flags.insert(HandInFlag::UnknownEncoding);
         if (has_other_name(row)) row.flags.insert(HandInFlag::OtherName);
         if (!row.platform_status.empty()) row.flags.insert(HandInFlag::PlatformStatus);
+        co_await kRowEffort;
     }
 }
 
 // Compares the marked hand-ins with each other, and fills results_.
-void Marking::compare() {
-    is_compared_ = true;
-    results_.rows = received_.rows;
+Resumable<> Marking::compare() {
     std::vector<HandInRow>& rows = results_.rows;
-    identify_students(rows);
-    choose_among_resubmissions(*assignment_, choices_, rows);
-    compare_rows(rows);
+    co_await dispose_of(rows); // those of the last comparison
+    results_ = {};
+    rows.reserve(received_.rows.size());
+    for (const HandInRow& row : received_.rows) {
+        rows.push_back(row);
+        co_await kRowEffort;
+    }
+    co_await identify_students(rows);
+    co_await choose_among_resubmissions(*assignment_, choices_, rows);
+    co_await compare_rows(rows);
 
-    results_.students = rows_by(recipient_key, rows);
+    for (const HandInRow& row : rows) {
+        results_.identities.push_back(row.identity());
+        results_.search_texts.push_back(search_text_of(row));
+        co_await kRowEffort;
+    }
+    results_.students = co_await rows_by(recipient_key, rows);
     if (can_fill_gradebook()) {
-        compute_grades();
-        flag_differing_grades();
+        co_await compute_grades();
+        co_await flag_differing_grades();
     }
     results_.is_anonymous = std::ranges::any_of(rows, &HandInRow::is_anonymous);
     results_.attention_count = static_cast<std::size_t>(std::ranges::count_if(rows, &HandInRow::needs_attention));
     results_.attention_first = by_urgency(rows);
-    for (std::size_t task = 0; task < assignment_->exercises.size(); ++task)
-        results_.tasks.push_back(summarize_task(rows, task));
+    for (std::size_t task = 0; task < assignment_->exercises.size(); ++task) {
+        TaskSummary summary = co_await summarize_task(rows, task);
+        results_.tasks.push_back(std::move(summary));
+    }
+    is_compared_ = true;
 }
 
-void Marking::compute_grades() {
+Resumable<> Marking::compute_grades() {
     const double maximum = max_points(*assignment_);
-    if (maximum <= 0) return;
+    if (maximum <= 0) co_return;
     for (std::size_t student = 0; student < results_.students.size(); ++student) {
         const std::vector<const HandInRow*> rows = rows_of(student);
         const HandInRow* row = deciding_row(*assignment_, rows);
@@ -319,14 +396,17 @@ void Marking::compute_grades() {
             ++results_.undecided_count;
         if (row != nullptr && !row->flags.contains(HandInFlag::NotListed))
             results_.grades[row->account.id] = *total_points(*assignment_, *row) / maximum;
+        co_await kRowEffort;
     }
 }
 
-void Marking::flag_differing_grades() {
+Resumable<> Marking::flag_differing_grades() {
     const std::string header = existing_column();
-    if (header.empty() && !gradebook()->is_moodle()) return;
-    results_.differing_grades = gradebook()->differing_grades(results_.grades, header, max_points(*assignment_));
+    if (header.empty() && !gradebook()->is_moodle()) co_return;
+    results_.differing_grades =
+        co_await gradebook()->differing_grades(results_.grades, header, max_points(*assignment_));
     for (HandInRow& row : results_.rows) {
+        co_await kRowEffort;
         const auto earlier = results_.differing_grades.find(row.account.id);
         if (earlier == results_.differing_grades.end() || row.tasks.empty() ||
             row.flags.contains(HandInFlag::NotListed))
@@ -361,13 +441,13 @@ std::string Marking::existing_column() const {
     return "";
 }
 
-std::string Marking::filled_gradebook(std::string_view language) const {
+Resumable<std::string> Marking::filled_gradebook(std::string language) const {
     std::string header = existing_column();
     if (header.empty()) header = lesson::strip_markup(assignment_->title.in(language));
     std::map<std::string, double> grades = results_.grades;
     if (!replaces_grades_)
         std::erase_if(grades, [&](const auto& grade) { return results_.differing_grades.contains(grade.first); });
-    return gradebook()->filled(grades, header, max_points(*assignment_));
+    co_return co_await gradebook()->filled(grades, header, max_points(*assignment_));
 }
 
 } // namespace app

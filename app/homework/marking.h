@@ -17,15 +17,22 @@ std::string recipient_key(const HandInRow& row);
 
 class Marking {
   public:
+    Marking() = default;
+    Marking(const Marking&) = delete; // the paused work refers to it
+    Marking& operator=(const Marking&) = delete;
+
     // Marks all hand-ins again.
     void set_assignment(Assignment assignment);
     // Adds hand-ins. Those that an earlier call has added do not get a second row.
-    void add(DownloadReader reader);
+    void add(Resumable<Download> reading);
+    // Unlike the one above, this does all its work at once.
     void add(Download download);
     // Keeps only the assignment and the choices.
     void clear();
     // Brings back what the last clear() has removed. What has been added since then stays.
     void undo_clear();
+    // Makes the last clear() final.
+    void forget_cleared();
     bool can_undo_clear() const { return cleared_.has_value(); }
     const std::map<std::uint64_t, LegacyTable>& legacy_tables() const { return received_.legacy_tables; }
     // Returns nullptr if all are decoded. Until then, rows may lack the accounts by which a gradebook finds its
@@ -46,8 +53,10 @@ class Marking {
     const HandInChoices& choices() const { return choices_; }
     void set_choices(HandInChoices choices);
 
-    bool is_busy() const { return !readers_.empty() || (assignment_ && !is_compared_); }
-    // Reads one file, marks one hand-in, or finally compares all.
+    bool is_busy() const {
+        return work_ || !discarded_.empty() || !readings_.empty() || (assignment_ && !is_compared_);
+    }
+    // Reads a part of a download, marks one hand-in, or finally does a part of comparing all.
     void step();
     std::size_t marked_count() const { return marked_count_; }
     const std::vector<HandInRow>& received() const { return received_.rows; }
@@ -61,6 +70,8 @@ class Marking {
     // The results are empty while is_busy() is true, and if there is no assignment.
     struct Results {
         std::vector<HandInRow> rows;                         // sorted by student
+        std::vector<std::string> identities;                 // by row; see HandInRow::identity()
+        std::vector<std::string> search_texts;               // by row: the folded_name() of all that names its student
         std::vector<std::vector<std::size_t>> students;      // the rows with each recipient_key()
         std::vector<TaskSummary> tasks;                      // by exercise
         std::map<std::string, double> grades;                // for Gradebook::filled
@@ -70,8 +81,8 @@ class Marking {
         std::size_t undecided_count = 0; // the students who get no grade until the teacher chooses a hand-in
         bool is_anonymous = false;       // some rows show a participant's id instead of a name
     };
-    const Results& results() const { return results_; }
-    const std::vector<HandInRow>& rows() const { return results_.rows; }
+    const Results& results() const;
+    const std::vector<HandInRow>& rows() const { return results().rows; }
     std::vector<const HandInRow*> rows_of(std::size_t student) const;
 
     // The following functions require an assignment and a gradebook.
@@ -79,26 +90,28 @@ class Marking {
     // Returns the header of the column for the grades: the chosen one, or else the one with the assignment's title. It
     // is empty if the grades go into a new column.
     std::string column() const;
-    std::string filled_gradebook(std::string_view language) const;
+    Resumable<std::string> filled_gradebook(std::string language) const;
 
   private:
     struct Cleared {
-        std::deque<DownloadReader> readers;
+        std::deque<Resumable<Download>> readings;
         Download received;
         std::optional<std::string> column;
     };
 
     void invalidate();
-    void add_keeping_encodings(Download download);
-    void remove_tables_replaced_by(const Download& download);
-    void identify_students(std::vector<HandInRow>& rows);
-    void compare();
-    void compute_grades();
-    void flag_differing_grades();
+    Resumable<std::set<std::uint64_t>> tables_replaced_by(const Download& download) const;
+    Resumable<> merge(Download& download);
+    Resumable<> merge_first_download();
+    Resumable<> free_discarded();
+    Resumable<> identify_students(std::vector<HandInRow>& rows);
+    Resumable<> compare();
+    Resumable<> compute_grades();
+    Resumable<> flag_differing_grades();
     std::string existing_column() const;
 
     std::optional<Assignment> assignment_;
-    std::deque<DownloadReader> readers_;
+    std::deque<Resumable<Download>> readings_;
     Download received_;
     std::optional<Cleared> cleared_;
     std::size_t marked_count_ = 0; // how many of the received rows are marked
@@ -106,7 +119,10 @@ class Marking {
     std::optional<std::string> column_;
     bool replaces_grades_ = false;
     HandInChoices choices_;
-    Results results_;
+    std::deque<std::vector<HandInRow>> discarded_; // freeing a large class takes longer than a frame, too
+    Results results_;                              // it is outdated or incomplete unless is_compared_
+    // Merging a download, comparing or freeing. Any change cancels it, and it then begins again.
+    std::optional<Resumable<>> work_;
 };
 
 } // namespace app

@@ -4,11 +4,20 @@
 #include <chrono>
 
 #include "app/homework/feedback.h"
+#include "app/homework/marks_files.h"
+#include "app/system/zip.h"
 
 namespace app {
 
+void work_for_one_frame(const std::function<bool()>& step) {
+    constexpr std::chrono::milliseconds kWorkTimePerFrame{10};
+    const auto deadline = std::chrono::steady_clock::now() + kWorkTimePerFrame;
+    while (!step() && std::chrono::steady_clock::now() < deadline) {
+    }
+}
+
 Marking& MarkingJob::change_marking() {
-    feedback_.reset();
+    writing_.reset();
     return marking_;
 }
 
@@ -31,34 +40,49 @@ bool MarkingJob::is_unused() const {
     return marking_.assignment() == nullptr && std::ranges::none_of(marking_.received(), &HandInRow::has_hand_in);
 }
 
-void MarkingJob::write_next_feedback() {
-    if (feedback_->next_student < marking_.results().students.size()) {
-        const ExportedText page = feedback_page(marking_, feedback_->next_student++, *feedback_->language);
-        feedback_->archive.add(page.file_name, page.text);
-    } else {
-        finished_feedback_ = feedback_->archive.finish();
-        feedback_.reset();
+Resumable<std::string> MarkingJob::write_feedback(const Language& language) {
+    ZipWriter archive;
+    for (; feedback_count_ < marking_.results().students.size(); ++feedback_count_) {
+        const ExportedText page = feedback_page(marking_, feedback_count_, language);
+        archive.add(page.file_name, page.text);
+        co_await kStepEffort; // a page replays the student's moves
     }
+    co_return archive.finish();
+}
+
+Resumable<> MarkingJob::write_file(MarksFile::Kind kind, const Language& language) {
+    MarksFile file{kind};
+    if (kind == MarksFile::Kind::Gradebook) {
+        file.bytes = co_await marking_.filled_gradebook(language.code);
+    } else if (kind == MarksFile::Kind::Feedback) {
+        file.bytes = co_await write_feedback(language);
+    } else {
+        file.bytes = co_await marks_csv(marking_, language.catalog, kind == MarksFile::Kind::TableWithDecimalComma);
+    }
+    finished_file_ = std::move(file);
+}
+
+void MarkingJob::start_file(MarksFile::Kind kind, const Language& language) {
+    feedback_count_ = 0;
+    writing_ = write_file(kind, language);
 }
 
 float MarkingJob::progress() const {
-    const std::size_t done = feedback_ ? feedback_->next_student : marking_.marked_count();
-    const std::size_t total = feedback_ ? marking_.results().students.size() : marking_.received().size();
-    // One more step follows at the end: comparing the hand-ins, or finishing the archive.
+    const std::size_t done = writing_ ? feedback_count_ : marking_.marked_count();
+    const std::size_t total = writing_ ? marking_.results().students.size() : marking_.received().size();
+    // More follows at the end: comparing the hand-ins, or finishing the archive.
     return static_cast<float>(done) / static_cast<float>(total + 1);
 }
 
 void MarkingJob::tick() {
-    constexpr std::chrono::milliseconds kMarkingTimePerFrame{10};
-    const auto deadline = std::chrono::steady_clock::now() + kMarkingTimePerFrame;
-    while (is_busy()) {
+    work_for_one_frame([this] {
         if (marking_.is_busy()) {
             marking_.step();
-        } else {
-            write_next_feedback();
+        } else if (writing_ && writing_->step()) {
+            writing_.reset();
         }
-        if (std::chrono::steady_clock::now() >= deadline) return;
-    }
+        return !is_busy();
+    });
 }
 
 } // namespace app

@@ -1,15 +1,31 @@
-// Marks the hand-ins of a class and writes their feedback, a little in each frame.
+// Marks the hand-ins of a class and writes the files of their results, a little in each frame.
 #pragma once
+
+#include <functional>
 
 #include "app/framework/text/languages.h"
 #include "app/homework/marking.h"
 
 namespace app {
 
+// Calls `step` until it returns true, or the frame has no more time for work.
+void work_for_one_frame(const std::function<bool()>& step);
+
+struct MarksFile {
+    enum class Kind : std::uint8_t {
+        Gradebook,
+        Feedback, // a zip file with a page for each student
+        Table,
+        TableWithDecimalComma,
+    };
+    Kind kind = Kind::Table;
+    std::string bytes = {};
+};
+
 class MarkingJob {
   public:
     const Marking& marking() const { return marking_; }
-    // Returns the marking for a change. It cancels the writing of feedback, which the change would outdate.
+    // Returns the marking for a change. It cancels the writing of a file, which the change would outdate.
     Marking& change_marking();
     // Returns whether the hand-ins are marked with the assignment of this fingerprint.
     bool is_for(const std::string& fingerprint) const;
@@ -19,12 +35,12 @@ class MarkingJob {
     // Returns whether the job has neither an assignment nor a hand-in. It may have a gradebook.
     bool is_unused() const;
 
-    // The language must outlive the job.
-    void start_feedback(const Language& language) { feedback_.emplace(language); }
-    // Returns the bytes of a zip file with a page for each student, once, when it is finished.
-    std::optional<std::string> take_feedback() { return std::exchange(finished_feedback_, std::nullopt); }
+    // Requires that marking is done. The language must outlive the job.
+    void start_file(MarksFile::Kind kind, const Language& language);
+    // Returns the file once, when it is finished.
+    std::optional<MarksFile> take_file() { return std::exchange(finished_file_, std::nullopt); }
 
-    bool is_busy() const { return marking_.is_busy() || feedback_; }
+    bool is_busy() const { return marking_.is_busy() || writing_; }
     // From 0 to 1.
     float progress() const;
     // Does the work of one frame.
@@ -35,18 +51,13 @@ class MarkingJob {
     std::optional<HandIn> lone_hand_in;
 
   private:
-    struct FeedbackJob {
-        const Language* language;
-        std::size_t next_student = 0;
-        ZipWriter archive;
-        explicit FeedbackJob(const Language& its_language) : language(&its_language) {}
-    };
-
-    void write_next_feedback();
+    Resumable<std::string> write_feedback(const Language& language);
+    Resumable<> write_file(MarksFile::Kind kind, const Language& language);
 
     Marking marking_;
-    std::optional<FeedbackJob> feedback_;
-    std::optional<std::string> finished_feedback_;
+    std::optional<Resumable<>> writing_;
+    std::size_t feedback_count_ = 0; // the pages that are written so far
+    std::optional<MarksFile> finished_file_;
 };
 
 } // namespace app

@@ -57,7 +57,7 @@ Json gradescope_test(const Assignment& assignment, const HandInRow& row, std::si
 
 } // namespace
 
-std::string marks_csv(const Marking& marking, const render::Catalog& catalog, bool has_decimal_comma) {
+Resumable<std::string> marks_csv(const Marking& marking, const render::Catalog& catalog, bool has_decimal_comma) {
     const Assignment& assignment = *marking.assignment();
     const bool has_accounts =
         std::ranges::any_of(marking.rows(), [](const HandInRow& row) { return !row.account.platform.empty(); });
@@ -83,8 +83,9 @@ std::string marks_csv(const Marking& marking, const render::Catalog& catalog, bo
         add_points(total_points(assignment, row));
         add_texts({note_text(row, catalog), row.file});
         if (has_accounts) add_texts({row.line == 0 ? "" : std::to_string(row.line), row.account.id, row.account.name});
+        co_await kRowEffort;
     }
-    return csv + "\r\n";
+    co_return csv + "\r\n";
 }
 
 std::string marks_json(const Marking& marking) {

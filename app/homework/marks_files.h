@@ -7,7 +7,7 @@
 namespace app {
 
 // With a decimal comma, semicolons separate the cells.
-std::string marks_csv(const Marking& marking, const render::Catalog& catalog, bool has_decimal_comma);
+Resumable<std::string> marks_csv(const Marking& marking, const render::Catalog& catalog, bool has_decimal_comma);
 std::string marks_json(const Marking& marking);
 
 // Returns whether the gradebook or any hand-in comes from Moodle.

@@ -84,8 +84,8 @@ std::string unusual_status_in(std::string_view cell, const std::string& usual_st
 class WorksheetColumns {
   public:
     // `records` are those of the participants, and must not be empty.
-    WorksheetColumns(const Sheet::Record& header, std::vector<const Sheet::Record*> records)
-        : header_(header), records_(std::move(records)) {
+    WorksheetColumns(const Sheet::Record& header, std::vector<const Sheet::Record*> records, bool has_hand_ins)
+        : header_(header), records_(std::move(records)), may_be_form_(has_hand_ins) {
         constexpr std::size_t kMaxColumns = 64;
         const std::size_t width = std::min(header.cells.size(), kMaxColumns);
         const auto ends_like_status = [](std::string_view cell) {
@@ -115,9 +115,7 @@ class WorksheetColumns {
             times_, [&](std::size_t column) { return !all_cells(column, std::not_fn(means_never)); });
         if (!grade_) return has_both_times() && (status_ || has_dash_for_time);
         const bool has_decimals = first_cell(*grade_ + 1).find_first_of(".,") != std::string_view::npos;
-        const bool may_be_form = std::ranges::any_of(
-            records_, [](const Sheet::Record* record) { return std::ranges::any_of(record->cells, contains_hand_in); });
-        return !may_be_form || status_ || has_decimals || has_both_times() || has_dash_for_time;
+        return !may_be_form_ || status_ || has_decimals || has_both_times() || has_dash_for_time;
     }
 
     std::optional<std::size_t> grade() const { return grade_; }
@@ -137,31 +135,35 @@ class WorksheetColumns {
     // group assignment refused at once. In other languages, the names of the submissions reveal it.
     bool has_groups() const { return std::ranges::count(header_.cells, "Group") > 0; }
 
-    std::set<std::string> possible_groups() const {
+    Resumable<std::set<std::string>> possible_groups() const {
         constexpr std::size_t kFirstAfterName = 2;
         std::set<std::string> texts;
         for (const Sheet::Record* record : records_) {
             for (std::size_t column = status_.value_or(kFirstAfterName); column < grade_.value_or(0); ++column)
                 texts.insert(moodle_name_key((*record)[column]));
+            co_await record->effort();
         }
         // A marker may have the name of a student.
-        for (const Sheet::Record* record : records_)
+        for (const Sheet::Record* record : records_) {
             texts.erase(moodle_name_key((*record)[1]));
+            co_await kRowEffort;
+        }
         texts.erase("");
-        return texts;
+        co_return texts;
     }
 
     // Returns the translation of "Submitted for grading": the commonest state of the submissions that are not drafts.
-    std::string usual_state() const {
-        if (!status_) return {};
+    Resumable<std::string> usual_state() const {
+        if (!status_) co_return "";
         std::map<std::string, int> counts;
         for (const Sheet::Record* record : records_) {
             const bool has_no_submission = has_both_times() && means_never((*record)[times_.front()]);
             const std::vector<std::string> parts = worksheet_status_parts((*record)[*status_]);
             if (!has_no_submission && !parts.empty() && !is_draft_state(parts.front())) ++counts[parts.front()];
+            co_await kRowEffort;
         }
         const auto commonest = std::ranges::max_element(counts, {}, [](const auto& entry) { return entry.second; });
-        return commonest == counts.end() ? "" : commonest->first;
+        co_return commonest == counts.end() ? "" : commonest->first;
     }
 
   private:
@@ -217,20 +219,33 @@ class WorksheetColumns {
 
     const Sheet::Record& header_;
     std::vector<const Sheet::Record*> records_;
+    bool may_be_form_;
     std::optional<std::size_t> status_;
     std::optional<std::size_t> grade_;
     std::vector<std::size_t> times_;
 };
 
+Resumable<bool> any_cell_has_hand_in(std::span<const Sheet::Record* const> records) {
+    for (const Sheet::Record* record : records) {
+        for (const std::string& cell : record->cells) {
+            const bool has_hand_in = co_await contains_hand_in(cell);
+            if (has_hand_in) co_return true;
+        }
+        co_await record->effort();
+    }
+    co_return false;
+}
+
 } // namespace
 
-std::optional<MoodleWorksheet> read_moodle_worksheet(const Sheet& sheet) {
+Resumable<std::optional<MoodleWorksheet>> read_moodle_worksheet(const Sheet& sheet) {
     std::vector<const Sheet::Record*> records;
     std::set<std::string> ids;
     const auto word_of = [](const Sheet::Record& record) {
         return file::normalize_name(record[0].substr(0, record[0].find_first_of(kWorksheetDigits)));
     };
     for (std::size_t i = 1; i < sheet.records.size(); ++i) {
+        co_await sheet.records[i].effort();
         const std::string id = participant_id_in(sheet.records[i][0]);
         if (id.empty()) continue;
         if (!records.empty() && word_of(sheet.records[i]) != word_of(*records.front())) continue;
@@ -239,16 +254,16 @@ std::optional<MoodleWorksheet> read_moodle_worksheet(const Sheet& sheet) {
     }
     // Most records must have the same word and an id of their own. The teacher may have added others, such as one for
     // the average.
-    if (ids.empty() || 2 * ids.size() < sheet.records.size() - 1) return std::nullopt;
-    const WorksheetColumns columns(sheet.records.front(), records);
-    if (!columns.is_worksheet()) return std::nullopt;
+    if (ids.empty() || 2 * ids.size() < sheet.records.size() - 1) co_return std::nullopt;
+    const bool has_hand_ins = co_await any_cell_has_hand_in(records);
+    const WorksheetColumns columns(sheet.records.front(), records, has_hand_ins);
+    if (!columns.is_worksheet()) co_return std::nullopt;
 
-    MoodleWorksheet worksheet{.grade_column = columns.grade(),
-                              .is_anonymous = columns.is_anonymous(),
-                              .has_groups = columns.has_groups(),
-                              .possible_groups = columns.possible_groups()};
+    MoodleWorksheet worksheet{
+        .grade_column = columns.grade(), .is_anonymous = columns.is_anonymous(), .has_groups = columns.has_groups()};
+    worksheet.possible_groups = co_await columns.possible_groups();
     const std::vector<ColumnKind> identity = columns.identity();
-    const std::string usual_state = columns.usual_state();
+    const std::string usual_state = co_await columns.usual_state();
     for (const Sheet::Record* record : records) {
         ListedStudent& student = worksheet.students.emplace_back();
         student.account = account_in_record(identity, *record);
@@ -256,8 +271,9 @@ std::optional<MoodleWorksheet> read_moodle_worksheet(const Sheet& sheet) {
         student.account.id = participant_id_in((*record)[0]);
         student.record = static_cast<std::size_t>(record - sheet.records.data());
         if (const auto status = columns.status()) student.status = unusual_status_in((*record)[*status], usual_state);
+        co_await record->effort();
     }
-    return worksheet;
+    co_return worksheet;
 }
 
 } // namespace app

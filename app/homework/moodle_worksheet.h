@@ -17,6 +17,6 @@ struct MoodleWorksheet {
 };
 
 // Returns nullopt if the sheet is something else.
-std::optional<MoodleWorksheet> read_moodle_worksheet(const Sheet& sheet);
+Resumable<std::optional<MoodleWorksheet>> read_moodle_worksheet(const Sheet& sheet);
 
 } // namespace app

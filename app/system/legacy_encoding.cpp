@@ -16,7 +16,7 @@ struct CellsBeyondAscii {
     std::vector<std::vector<std::string>> names; // by column: the distinct ones that may be names
 };
 
-CellsBeyondAscii cells_beyond_ascii(std::string_view csv) {
+Resumable<CellsBeyondAscii> cells_beyond_ascii(std::string_view csv) {
     constexpr std::size_t kMaxBytes = std::size_t{64} << 10U;
     constexpr std::size_t kMaxColumns = 64;
     constexpr std::size_t kMaxNameBytes = 40;
@@ -38,26 +38,28 @@ CellsBeyondAscii cells_beyond_ascii(std::string_view csv) {
         }
         column = cell->ends_record ? 0 : column + 1;
         is_header = is_header && !cell->ends_record;
+        co_await Effort{text.size() + 1};
     }
-    return cells;
+    co_return cells;
 }
 
 } // namespace
 
-std::vector<EncodingPreview> preview_encodings(std::string_view csv) {
+Resumable<std::vector<EncodingPreview>> preview_encodings(std::string_view csv) {
     constexpr std::size_t kMaxShownNames = 3;
-    const CellsBeyondAscii cells = cells_beyond_ascii(csv);
+    const CellsBeyondAscii cells = co_await cells_beyond_ascii(csv);
     // Unlike a status, names differ from row to row.
     std::vector<std::string> shown = std::ranges::max(cells.names, {}, [](const auto& names) { return names.size(); });
     shown.resize(std::min(shown.size(), kMaxShownNames));
     if (shown.empty()) shown = {cells.all.substr(0, cells.all.find('\n'))};
     std::vector<EncodingPreview> previews;
     for (const LegacyEncoding& encoding : kLegacyEncodings) {
+        co_await Effort{cells.all.size()};
         if (!os::from_code_page(cells.all, encoding.code_page)) continue;
         const auto names = os::from_code_page(raft::join(shown, ", "), encoding.code_page);
         previews.push_back({&encoding, file::printable(names.value_or(""))});
     }
-    return previews;
+    co_return previews;
 }
 
 } // namespace app

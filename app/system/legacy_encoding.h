@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "app/system/os/system.h"
+#include "app/system/resumable.h"
 
 namespace app {
 
@@ -41,6 +42,6 @@ struct EncodingPreview {
 
 // Returns the encodings that a CSV file may have, in the order of kLegacyEncodings. It tests the first 64 KiB of the
 // cells beyond ASCII, so a larger file may still turn out to be invalid in one of them.
-std::vector<EncodingPreview> preview_encodings(std::string_view csv);
+Resumable<std::vector<EncodingPreview>> preview_encodings(std::string_view csv);
 
 } // namespace app

@@ -9,46 +9,10 @@
 namespace app {
 namespace {
 
-// The document points into `xml`.
-bool parse_xml(pugi::xml_document& document, std::string& xml) {
-    constexpr unsigned kOptions = pugi::parse_default | pugi::parse_ws_pcdata_single | pugi::parse_fragment;
-    // The terminating zero is included, because text at the very end of a buffer would lose its last byte.
-    return document.load_buffer_inplace(xml.data(), xml.size() + 1, kOptions).status == pugi::status_ok;
-}
-
-// Programs choose their own namespace prefixes.
-std::string_view local_name(pugi::xml_node node) {
-    const std::string_view name = node.name();
-    return name.substr(name.find(':') + 1);
-}
-
-// Visits the descendants of `root` in order, and skips those of a node for which `visit` returns false. It does not
-// recurse, because a file may nest millions of elements.
-void walk_xml(pugi::xml_node root, const auto& visit) {
-    for (pugi::xml_node node = root.first_child(); !node.empty();) {
-        if (visit(node) && !node.first_child().empty()) {
-            node = node.first_child();
-            continue;
-        }
-        while (node != root && node.next_sibling().empty())
-            node = node.parent();
-        node = node == root ? pugi::xml_node() : node.next_sibling();
-    }
-}
-
-// Returns the text of a string <si> or of a cell <c>, which may be spread over several <t>. <rPh> holds the
-// pronunciation of a Japanese text, which is no part of it.
-std::string xlsx_text(pugi::xml_node element) {
-    std::string text;
-    walk_xml(element, [&](pugi::xml_node node) {
-        const bool is_text = node.type() != pugi::node_element;
-        if (is_text && (local_name(node.parent()) == "t" || local_name(node.parent()) == "v")) text += node.value();
-        return local_name(node) != "rPh";
-    });
+std::string without_xlsx_escapes(std::string_view rest) {
     // Excel escapes a carriage return in this way.
     constexpr std::string_view kCarriageReturn = "_x000D_";
     std::string unescaped;
-    std::string_view rest = text;
     for (std::size_t at = rest.find(kCarriageReturn); at != std::string_view::npos; at = rest.find(kCarriageReturn)) {
         unescaped.append(rest.substr(0, at)) += '\r';
         rest.remove_prefix(at + kCarriageReturn.size());
@@ -86,69 +50,145 @@ std::string xlsx_value_text(std::string_view value, std::string_view type, const
     return std::string(value);
 }
 
+// Collects the text of each string <si> or cell <c>, which may be spread over several <t>. <rPh> holds the
+// pronunciation of a Japanese text, which is no part of it.
+class XlsxVisitor : public XmlVisitor {
+  public:
+    void begin(std::string_view name, const pugi::xml_node& /*element*/) override {
+        if (name == "si" || name == "c") text_.clear();
+        if (name == "rPh") ++open_pronunciations_;
+    }
+    void end(std::string_view name) override {
+        if (name == "rPh") --open_pronunciations_;
+    }
+    void text(std::string_view parent_name, std::string_view text) override {
+        if (open_pronunciations_ == 0 && (parent_name == "t" || parent_name == "v")) text_ += text;
+    }
+
+  protected:
+    std::string take_text() { return without_xlsx_escapes(std::exchange(text_, {})); }
+
+  private:
+    std::string text_;
+    int open_pronunciations_ = 0;
+};
+
+class SharedStringsVisitor : public XlsxVisitor {
+  public:
+    explicit SharedStringsVisitor(std::vector<std::string>& strings) : strings_(strings) {}
+
+    void end(std::string_view name) override {
+        XlsxVisitor::end(name);
+        if (name == "si") strings_.push_back(take_text());
+    }
+    bool is_full() const override { return strings_.size() > kMaxSheetCells; }
+
+  private:
+    std::vector<std::string>& strings_;
+};
+
+// A cell is <c r="B7">. With t="s", its value is an index into the shared strings. Empty rows and cells may be left
+// out, so "r" gives the position.
+class SheetVisitor : public XlsxVisitor {
+  public:
+    SheetVisitor(const std::vector<std::string>& strings, std::size_t max_size)
+        : strings_(strings), max_size_(max_size) {}
+
+    void begin(std::string_view name, const pugi::xml_node& element) override {
+        XlsxVisitor::begin(name, element);
+        if (name == "row") {
+            earlier_cells_ += record_.cells.size();
+            sheet_.end_record(record_);
+            record_.line = number_or(element.attribute("r").value(), record_.line);
+        } else if (name == "c") {
+            column_ = column_number(element.attribute("r").value());
+            type_ = element.attribute("t").value();
+        }
+    }
+    void end(std::string_view name) override {
+        XlsxVisitor::end(name);
+        if (name != "c") return;
+        record_.cells.resize(std::max(record_.cells.size() + 1, column_));
+        record_.cells.back() = xlsx_value_text(take_text(), type_, strings_);
+        text_bytes_ += record_.cells.back().size();
+        sheet_.update_size(earlier_cells_ + record_.cells.size(), text_bytes_, max_size_);
+    }
+    bool is_full() const override { return sheet_.is_cut_off; }
+
+    Sheet take_sheet() {
+        sheet_.end_record(record_);
+        return std::move(sheet_);
+    }
+
+  private:
+    const std::vector<std::string>& strings_;
+    std::size_t max_size_;
+    Sheet sheet_;
+    Sheet::Record record_;
+    std::size_t column_ = 0; // of the open cell, from 1
+    std::string type_;       // of the open cell
+    std::size_t earlier_cells_ = 0;
+    std::size_t text_bytes_ = 0;
+};
+
+// OpenDocument stores a comment or a footnote at its anchor, which may be in the middle of a word. They follow the main
+// text here, each after a full stop.
+class DocumentVisitor : public XmlVisitor {
+  public:
+    explicit DocumentVisitor(std::size_t xml_size) {
+        main_text_.reserve(xml_size);
+    } // growing would copy it in one step
+
+    void begin(std::string_view name, const pugi::xml_node& /*element*/) override {
+        if (is_deletion(name)) ++open_deletions_;
+        if (is_note(name) && open_notes_++ == 0) text({}, ".");
+        if (name == "noBreakHyphen") text({}, "-");
+        if (name == "spreadsheet") is_spreadsheet_ = true;
+    }
+    void end(std::string_view name) override {
+        if (is_deletion(name)) --open_deletions_;
+        if (is_note(name)) --open_notes_;
+    }
+    void text(std::string_view /*parent_name*/, std::string_view text) override {
+        if (open_deletions_ == 0) (open_notes_ == 0 ? main_text_ : notes_) += text;
+    }
+    bool is_full() const override { return false; }
+
+    DocumentText take_text(XmlOutcome outcome) { return {std::move(main_text_ += notes_), is_spreadsheet_, outcome}; }
+
+  private:
+    static bool is_deletion(std::string_view name) { return name == "del" || name == "moveFrom" || name == "deletion"; }
+    static bool is_note(std::string_view name) { return name == "annotation" || name == "note"; }
+
+    std::string main_text_;
+    std::string notes_;
+    int open_deletions_ = 0;
+    int open_notes_ = 0;
+    bool is_spreadsheet_ = false;
+};
+
 } // namespace
 
-std::optional<std::vector<std::string>> read_shared_strings(std::string xml) {
-    pugi::xml_document document;
-    if (!parse_xml(document, xml)) return std::nullopt;
-    std::vector<std::string> strings;
-    walk_xml(document.root(), [&](pugi::xml_node node) {
-        if (local_name(node) != "si") return true;
-        if (strings.size() <= kMaxSheetCells) strings.push_back(xlsx_text(node));
-        return false;
-    });
-    return strings;
+Resumable<XmlOutcome> read_shared_strings(std::string xml, std::vector<std::string>& strings) {
+    SharedStringsVisitor visitor(strings);
+    const XmlOutcome outcome = co_await walk_xml(std::move(xml), visitor);
+    co_return visitor.is_full() ? XmlOutcome::TooLarge : outcome;
 }
 
-// A cell is <c r="B7">. With t="s", its value is an index into `strings`. Empty rows and cells may be left out, so "r"
-// gives the position.
-std::optional<Sheet> read_xlsx_sheet(std::string xml, const std::vector<std::string>& strings, std::size_t max_size) {
-    pugi::xml_document document;
-    if (!parse_xml(document, xml)) return std::nullopt;
-    Sheet sheet;
-    Sheet::Record record;
-    std::size_t cells = 0;
-    std::size_t bytes = 0;
-    walk_xml(document.root(), [&](pugi::xml_node node) {
-        if (sheet.is_cut_off) return false;
-        if (local_name(node) == "row") {
-            cells += record.cells.size();
-            sheet.end_record(record);
-            record.line = number_or(node.attribute("r").value(), record.line);
-        }
-        if (local_name(node) != "c") return true;
-        record.cells.resize(std::max(record.cells.size() + 1, column_number(node.attribute("r").value())));
-        record.cells.back() = xlsx_value_text(xlsx_text(node), node.attribute("t").value(), strings);
-        bytes += record.cells.back().size();
-        sheet.update_size(cells + record.cells.size(), bytes, max_size);
-        return false;
-    });
-    sheet.end_record(record);
-    return sheet;
+Resumable<std::optional<Sheet>> read_xlsx_sheet(std::string xml, const std::vector<std::string>& strings,
+                                                std::size_t max_size) {
+    SheetVisitor visitor(strings, max_size);
+    const XmlOutcome outcome = co_await walk_xml(std::move(xml), visitor);
+    if (outcome == XmlOutcome::Malformed) co_return std::nullopt;
+    Sheet sheet = visitor.take_sheet();
+    if (outcome == XmlOutcome::TooLarge) sheet.is_cut_off = true;
+    co_return sheet;
 }
 
-DocumentText read_document_text(std::string xml) {
-    pugi::xml_document document;
-    DocumentText result{.is_malformed = !parse_xml(document, xml)};
-    const auto add_text = [&](pugi::xml_node node) {
-        const std::string_view name = local_name(node);
-        result.text += name == "noBreakHyphen" ? "-" : node.value();
-        if (name == "spreadsheet") result.is_spreadsheet = true;
-        return name != "del" && name != "moveFrom" && name != "deletion";
-    };
-    // OpenDocument stores a comment or a footnote at its anchor, which may be in the middle of a word. They follow the
-    // main text here, each after a full stop.
-    std::vector<pugi::xml_node> notes;
-    walk_xml(document.root(), [&](pugi::xml_node node) {
-        if (local_name(node) != "annotation" && local_name(node) != "note") return add_text(node);
-        notes.push_back(node);
-        return false;
-    });
-    for (const pugi::xml_node note : notes) {
-        result.text += '.';
-        walk_xml(note, add_text);
-    }
-    return result;
+Resumable<DocumentText> read_document_text(std::string xml) {
+    DocumentVisitor visitor(xml.size());
+    const XmlOutcome outcome = co_await walk_xml(std::move(xml), visitor);
+    co_return visitor.take_text(outcome);
 }
 
 } // namespace app

@@ -49,13 +49,14 @@ std::optional<std::string> foreign_content_of_zip(const PlannedOutput& output) {
     const auto is_empty = [](std::string_view bytes) { return bytes.starts_with("PK\5\6"); };
     if (file_has_format(output.path, {"", is_empty})) return std::nullopt;
     constexpr std::size_t kMaxEntries = 100'000;
-    ZipReader archive({.file = os::File::open_for_reading(output.path)}, kMaxEntries);
+    ZipReader archive({.file = os::File::open_for_reading(output.path)});
+    archive.list_entries(kMaxEntries).finish();
     if (archive.is_damaged() || archive.entries().size() > kMaxEntries)
         return "already exists and is not a zip file of " + output.format.name;
     for (const ZipReader::Entry& entry : archive.entries()) {
         const bool may_be_own = entry.size <= kMaxFileSize && entry.name.find('/') == std::string::npos &&
                                 output.members->is_own_name(file::normalize_name(entry.name));
-        if (!may_be_own || !output.format.matches(archive.read(entry).value_or("")))
+        if (!may_be_own || !output.format.matches(archive.read(entry).finish().value_or("")))
             return "holds more than " + output.format.name + " (" + file::printable(entry.name) + ')';
     }
     return std::nullopt;

@@ -2,28 +2,35 @@
 
 #include <algorithm>
 
-#include "app/system/os/system.h"
 #include "raft/core/join.h"
 #include "raft/file/text/csv_splitter.h"
-#include "raft/file/text/text_encoding.h"
+#include "raft/file/text/problem.h"
 #include "raft/file/text/typed_text.h"
 
 namespace app {
 namespace {
 
+constexpr std::size_t kBytesPerCell = 16;
+
 // Separators, quotes and line ends are the same in every legacy encoding, and are never part of another character. So a
 // file that cannot be decoded still has its cells, and those in ASCII are right: addresses, numbers and hand-ins.
-std::string decoded_csv(const std::string& bytes, const LegacyEncoding* encoding, Sheet& sheet) {
-    auto unicode = file::decode_unicode(bytes);
-    if (auto* text = std::get_if<std::string>(&unicode)) return std::move(*text);
-    sheet.legacy_line = std::get<file::Problem>(unicode).location;
-    if (auto text = encoding == nullptr ? std::nullopt : os::from_code_page(bytes, encoding->code_page))
-        return std::move(*text);
+Resumable<std::string> decoded_csv(std::string_view bytes, const LegacyEncoding* encoding, Sheet& sheet) {
+    auto unicode = co_await decode_long_unicode(bytes);
+    if (auto* text = std::get_if<std::string>(&unicode)) co_return std::move(*text);
+    sheet.legacy_line = "line " + std::to_string(std::get<InvalidLine>(unicode).number);
+    if (encoding != nullptr) {
+        std::optional<std::string> text = co_await decode_long_code_page(bytes, encoding->code_page);
+        if (text) co_return std::move(*text);
+    }
     sheet.is_decoded = false;
     std::string text;
-    for (const char& byte : bytes)
-        text += static_cast<unsigned char>(byte) >= 0x80 ? kUndecodedByte : std::string_view(&byte, 1);
-    return text;
+    for (std::size_t begin = 0; begin < bytes.size(); begin += kStepEffort.amount) {
+        const std::string_view part = bytes.substr(begin, kStepEffort.amount);
+        for (const char& byte : part)
+            text += static_cast<unsigned char>(byte) >= 0x80 ? kUndecodedByte : std::string_view(&byte, 1);
+        co_await Effort{part.size()};
+    }
+    co_return text;
 }
 
 std::string quoted_cell(std::string_view text) {
@@ -37,6 +44,13 @@ std::string quoted_cell(std::string_view text) {
 
 } // namespace
 
+Effort Sheet::Record::effort() const {
+    Effort total = kRowEffort;
+    for (const std::string& cell : cells)
+        total.amount += kBytesPerCell + cell.size();
+    return total;
+}
+
 void Sheet::end_record(Record& record) {
     const std::size_t next_line = record.line + 1;
     const auto has_text = [](const std::string& cell) { return cell.find_first_not_of(" \t") != std::string::npos; };
@@ -45,16 +59,16 @@ void Sheet::end_record(Record& record) {
 }
 
 void Sheet::update_size(std::size_t cells, std::size_t text_bytes, std::size_t max_size) {
-    constexpr std::size_t kBytesPerCell = 16;
     size = text_bytes + cells * kBytesPerCell;
     is_cut_off = cells > kMaxSheetCells || size > max_size;
 }
 
 char separator_of(std::string_view text) {
     constexpr std::string_view kSeparators = ",;\t";
+    constexpr std::size_t kMaxSearchedBytes = std::size_t{1} << 20U;
     std::string found;
     bool is_quoted = false;
-    for (const char c : text) {
+    for (const char c : text.substr(0, kMaxSearchedBytes)) {
         if (c == '"') is_quoted = !is_quoted;
         if (is_quoted) continue;
         if (c == '\n' && !found.empty()) break;
@@ -63,9 +77,9 @@ char separator_of(std::string_view text) {
     return *std::ranges::max_element(kSeparators, {}, [&](char c) { return std::ranges::count(found, c); });
 }
 
-Sheet read_csv(const std::string& bytes, const LegacyEncoding* encoding, std::size_t max_size) {
+Resumable<Sheet> read_csv(std::string_view bytes, const LegacyEncoding* encoding, std::size_t max_size) {
     Sheet sheet{.has_byte_order_mark = bytes.starts_with(kByteOrderMark)};
-    const std::string decoded = decoded_csv(bytes, encoding, sheet);
+    const std::string decoded = co_await decoded_csv(bytes, encoding, sheet);
     std::string_view text = decoded;
     sheet.separator = separator_of(text);
     if (text.starts_with("sep=")) text.remove_prefix(text.find('\n') + 1); // a hint for Excel, which hides it
@@ -73,7 +87,8 @@ Sheet read_csv(const std::string& bytes, const LegacyEncoding* encoding, std::si
     Sheet::Record record{.line = 1};
     std::size_t cell_count = 0;
     std::size_t text_bytes = 0;
-    while (std::optional<file::CsvCell> cell = splitter.next()) {
+    for (auto cell = splitter.next(); cell; cell = splitter.next()) {
+        co_await Effort{kBytesPerCell + cell->text.size()};
         ++cell_count;
         text_bytes += cell->text.size();
         sheet.update_size(cell_count, text_bytes, max_size);
@@ -81,7 +96,22 @@ Sheet read_csv(const std::string& bytes, const LegacyEncoding* encoding, std::si
         record.cells.push_back(std::move(cell->text));
         if (cell->ends_record) sheet.end_record(record);
     }
-    return sheet;
+    co_return sheet;
+}
+
+Resumable<Sheet> copy_of(const Sheet& sheet) {
+    Sheet copy{{},
+               sheet.separator,
+               sheet.has_byte_order_mark,
+               sheet.size,
+               sheet.is_cut_off,
+               sheet.legacy_line,
+               sheet.is_decoded};
+    for (const Sheet::Record& record : sheet.records) {
+        copy.records.push_back(record);
+        co_await record.effort();
+    }
+    co_return copy;
 }
 
 std::optional<double> decimal_in(std::string_view cell) {
@@ -104,15 +134,17 @@ std::optional<double> decimal_in(std::string_view cell) {
     return digits ? std::optional(*digits / divisor) : std::nullopt;
 }
 
-std::string write_csv(const Sheet& sheet) {
+Resumable<std::string> write_csv(const Sheet& sheet) {
     const std::string special{sheet.separator, '"', '\r', '\n'};
     const auto quoted_if_needed = [&](const std::string& cell) {
         return cell.find_first_of(special) == std::string::npos ? cell : quoted_cell(cell);
     };
     std::string csv(sheet.has_byte_order_mark ? kByteOrderMark : "");
-    for (const Sheet::Record& record : sheet.records)
+    for (const Sheet::Record& record : sheet.records) {
         csv += raft::join(record.cells, std::string{sheet.separator}, quoted_if_needed) + "\r\n";
-    return csv;
+        co_await record.effort();
+    }
+    co_return csv;
 }
 
 // An apostrophe keeps the text from being run as a formula. What would be read as

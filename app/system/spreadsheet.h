@@ -7,14 +7,16 @@
 #include <vector>
 
 #include "app/system/legacy_encoding.h"
+#include "app/system/long_text.h"
 
 namespace app {
 
+// Headers are looked for within these limits. The number of columns is that of Excel.
+inline constexpr std::size_t kMaxHeaderColumns = 16'384;
+inline constexpr std::size_t kMaxHeaderBytes = 1024;
+
 inline constexpr std::size_t kMaxSheetCells = 2'000'000;
 inline constexpr std::size_t kMaxSheetSize = std::size_t{64} << 20U;
-
-// Excel needs it to recognize UTF-8.
-inline constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
 
 // It stands for each byte beyond ASCII in a sheet that could not be decoded.
 inline constexpr std::string_view kUndecodedByte = "\uFFFD";
@@ -24,6 +26,8 @@ struct Sheet {
         std::size_t line = 0; // from 1: the row's number in a spreadsheet
         std::vector<std::string> cells = {};
 
+        // For one pass over its cells.
+        Effort effort() const;
         // Returns an empty text beyond the last cell.
         std::string_view operator[](std::size_t column) const {
             return column < cells.size() ? std::string_view(cells[column]) : std::string_view();
@@ -43,19 +47,21 @@ struct Sheet {
 };
 
 // Returns the commonest separator outside quotes, in the first line that has any. It is a comma, a semicolon or a tab.
+// Only the first MiB counts.
 char separator_of(std::string_view text);
 
-// `encoding` may be null, and applies only to a file
-// that is neither UTF-8 nor UTF-16.
-Sheet read_csv(const std::string& bytes, const LegacyEncoding* encoding = nullptr,
-               std::size_t max_size = kMaxSheetSize);
+// `encoding` may be null, and applies only to a file that is neither UTF-8 nor UTF-16.
+Resumable<Sheet> read_csv(std::string_view bytes, const LegacyEncoding* encoding = nullptr,
+                          std::size_t max_size = kMaxSheetSize);
+
+Resumable<Sheet> copy_of(const Sheet& sheet);
 
 // Returns the number in the cell, if it has only digits and separators. The last point or comma is the decimal
 // separator, as in Canvas's importer.
 std::optional<double> decimal_in(std::string_view cell);
 
 // Quotes a cell only if it needs that. The result is UTF-8.
-std::string write_csv(const Sheet& sheet);
+Resumable<std::string> write_csv(const Sheet& sheet);
 
 // Returns a quoted cell that a spreadsheet shows as this text, and takes for neither a formula nor a date.
 std::string csv_text(std::string_view text);

@@ -79,19 +79,23 @@ bool has_zip_signature(std::string_view bytes) {
     return bytes.starts_with("PK\3\4");
 }
 
-ZipReader::ZipReader(ZipStream stream, std::size_t max_entries) : stream_(std::move(stream)) {
+ZipReader::ZipReader(ZipStream stream) : stream_(std::move(stream)) {
     zlib_filefunc64_def callbacks = callbacks_for(stream_);
     archive_ = unzOpen2_64("", &callbacks);
+}
+
+Resumable<> ZipReader::list_entries(std::size_t max_entries) {
     int status = unzGoToFirstFile(archive_);
     for (; status == UNZ_OK && entries_.size() <= max_entries; status = unzGoToNextFile(archive_)) {
         unz_file_info64 info{};
         unz64_file_pos position{};
         std::array<char, 2048> name{};
         if (unzGetCurrentFileInfo64(archive_, &info, name.data(), name.size() - 1, nullptr, 0, nullptr, 0) != UNZ_OK)
-            return;
+            co_return;
         unzGetFilePos64(archive_, &position);
         entries_.push_back({decoded_name(name.data()), info.uncompressed_size, position.pos_in_zip_directory,
                             position.num_of_file, static_cast<std::uint32_t>(info.dosDate)});
+        co_await kRowEffort;
     }
     is_damaged_ = status != UNZ_OK && status != UNZ_END_OF_LIST_OF_FILE;
 }
@@ -100,16 +104,26 @@ ZipReader::~ZipReader() {
     unzClose(archive_);
 }
 
-std::optional<std::string> ZipReader::read(const Entry& entry) {
+Resumable<std::optional<std::string>> ZipReader::read(const Entry& entry) {
     unz64_file_pos position{};
     position.pos_in_zip_directory = entry.directory_offset;
     position.num_of_file = entry.number;
-    if (unzGoToFilePos64(archive_, &position) != UNZ_OK || unzOpenCurrentFile(archive_) != UNZ_OK) return std::nullopt;
-    std::string bytes(static_cast<std::size_t>(entry.size), '\0');
-    const int count = unzReadCurrentFile(archive_, bytes.data(), static_cast<unsigned>(bytes.size()));
+    if (unzGoToFilePos64(archive_, &position) != UNZ_OK || unzOpenCurrentFile(archive_) != UNZ_OK)
+        co_return std::nullopt;
+    const auto size = static_cast<std::size_t>(entry.size);
+    std::string bytes;
+    bytes.reserve(size);
+    bool is_whole = true;
+    while (is_whole && bytes.size() < size) {
+        const std::size_t begin = bytes.size();
+        const std::size_t count = std::min(size - begin, kStepEffort.amount);
+        bytes.resize(begin + count);
+        is_whole = std::cmp_equal(unzReadCurrentFile(archive_, &bytes[begin], static_cast<unsigned>(count)), count);
+        co_await Effort{count};
+    }
     // Closing compares the CRC.
-    const bool is_whole = unzCloseCurrentFile(archive_) == UNZ_OK && std::cmp_equal(count, bytes.size());
-    return is_whole ? std::optional(std::move(bytes)) : std::nullopt;
+    if (unzCloseCurrentFile(archive_) != UNZ_OK || !is_whole) co_return std::nullopt;
+    co_return bytes;
 }
 
 ZipWriter::ZipWriter() {

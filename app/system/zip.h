@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "app/system/os/system.h"
+#include "app/system/resumable.h"
 
 namespace app {
 
@@ -29,18 +30,19 @@ class ZipReader {
         std::uint32_t modified = 0; // the date and time in the format of MS-DOS, in which a later one is higher
     };
 
-    // Lists at most `max_entries` + 1 entries, so that the caller can see that there are too many.
-    ZipReader(ZipStream stream, std::size_t max_entries);
+    explicit ZipReader(ZipStream stream);
     ZipReader(const ZipReader&) = delete;
     ZipReader& operator=(const ZipReader&) = delete;
     ~ZipReader();
 
+    // Call this first. It lists at most `max_entries` + 1 entries, so that the caller can see that there are too many.
+    Resumable<> list_entries(std::size_t max_entries);
     // If the archive is damaged, entries() has only the entries that could be listed.
     bool is_damaged() const { return is_damaged_; }
     const std::vector<Entry>& entries() const { return entries_; }
     // Returns nullopt if the entry is damaged or encrypted. It allocates the declared size, which the caller must
-    // check.
-    std::optional<std::string> read(const Entry& entry);
+    // check. Only one entry can be read at a time.
+    Resumable<std::optional<std::string>> read(const Entry& entry);
 
   private:
     ZipStream stream_;

@@ -41,20 +41,26 @@ std::string contents_of(const HandInRow& row) {
 }
 
 // Calls `visit` with the rows that have points and can be compared, grouped by a key.
-void for_each_group(std::vector<HandInRow>& rows, std::string (*key_of)(const HandInRow&),
-                    void (*visit)(std::span<HandInRow* const>)) {
+Resumable<> for_each_group(std::vector<HandInRow>& rows, std::string (*key_of)(const HandInRow&),
+                           Resumable<> (*visit)(std::span<HandInRow* const>)) {
     std::map<std::string, std::vector<HandInRow*>> groups;
     for (HandInRow& row : rows) {
         if (!row.tasks.empty() && !row.flags.contains(HandInFlag::UnknownEncoding)) groups[key_of(row)].push_back(&row);
+        co_await kRowEffort;
     }
-    for (const auto& [key, group] : groups)
-        visit(group);
+    for (; !groups.empty(); groups.erase(groups.begin()))
+        co_await visit(groups.begin()->second);
+}
+
+std::string typed_name_key(const HandInRow& row) {
+    return folded_name(row.hand_in.student);
 }
 
 // Finds the duplicates and resubmissions among the rows of one student.
-void compare_own_rows(std::span<HandInRow* const> rows) {
+Resumable<> compare_own_rows(std::span<HandInRow* const> rows) {
     std::set<std::string> seen;
     for (HandInRow* row : rows) {
+        co_await kRowEffort;
         if (seen.insert(contents_of(*row)).second) continue;
         row->status = HandInStatus::Duplicate;
         row->tasks.clear();
@@ -67,24 +73,27 @@ void compare_own_rows(std::span<HandInRow* const> rows) {
 // If the rows belong to several students, flags each row and sets its `other_file` to another student's file. A row
 // that already has an `other_file` is left alone. The members of a group who share a file count as one student.
 template <HandInFlag kFlag>
-void flag_if_several_students(std::span<HandInRow* const> rows) {
+Resumable<> flag_if_several_students(std::span<HandInRow* const> rows) {
     const HandInRow& first = *rows.front();
     const auto is_of_other_student = [&](const HandInRow* row) {
         return row->identity() != first.identity() && !(row->is_group && row->path == first.path);
     };
-    const auto other = std::ranges::find_if(rows, is_of_other_student);
-    if (other == rows.end()) return;
+    auto other = rows.begin();
+    for (; other != rows.end() && !is_of_other_student(*other); ++other)
+        co_await kRowEffort;
+    if (other == rows.end()) co_return;
     for (HandInRow* row : rows) {
         if (!row->other_file.empty()) continue;
         row->flags.insert(kFlag);
         const HandInRow& counterpart = is_of_other_student(row) ? first : **other;
         row->other_file = counterpart.place();
+        co_await kRowEffort;
     }
 }
 
 // Leaves out a file without answers (such as a covering note) or a duplicate, if its account has another row. Responses
 // to a form, which have a `line`, are always kept.
-std::vector<HandInRow*> rows_to_keep(std::vector<HandInRow>& rows) {
+Resumable<std::vector<HandInRow*>> rows_to_keep(std::vector<HandInRow>& rows) {
     const auto is_optional = [](const HandInRow& row) {
         return !row.account.id.empty() && row.line == 0 &&
                (row.status == HandInStatus::NoAnswers || row.status == HandInStatus::Duplicate);
@@ -95,15 +104,18 @@ std::vector<HandInRow*> rows_to_keep(std::vector<HandInRow>& rows) {
         if (is_optional(row) || row.is_folder) continue;
         kept.push_back(&row);
         students.insert(row.identity());
+        co_await kRowEffort;
     }
     // A student who has no row yet keeps one optional row, preferably that of a file.
-    for (const bool is_folder : {false, true}) {
+    constexpr std::array kFilesFirst{false, true};
+    for (const bool is_folder : kFilesFirst) {
         for (HandInRow& row : rows) {
-            if (row.is_folder == is_folder && is_optional(row) && students.insert(row.identity()).second)
-                kept.push_back(&row);
+            if (row.is_folder != is_folder || !is_optional(row)) continue;
+            if (students.insert(row.identity()).second) kept.push_back(&row);
+            co_await kRowEffort;
         }
     }
-    return kept;
+    co_return kept;
 }
 
 } // namespace
@@ -119,20 +131,25 @@ std::string HandInRow::identity() const {
     return account.id.empty() ? name_key(student()) : account.key();
 }
 
+std::string identity_of(const HandInRow& row) {
+    return row.identity();
+}
+
 const Answer& HandInRow::answer_to(const Exercise& exercise) const {
     static const Answer kNone;
     const auto answer = hand_in.answers.find(exercise.id);
     return answer == hand_in.answers.end() ? kNone : answer->second;
 }
 
-void add_rows(const HandInRow& origin, std::string_view text, std::vector<HandInRow>& rows) {
-    const std::vector<std::optional<HandIn>> hand_ins = read_hand_ins(text);
-    for (const std::optional<HandIn>& hand_in : hand_ins) {
+Resumable<> add_rows(const HandInRow& origin, std::string_view text, std::vector<HandInRow>& rows) {
+    std::vector<std::optional<HandIn>> hand_ins = co_await read_hand_ins(text);
+    for (std::optional<HandIn>& hand_in : hand_ins) {
         HandInRow& row = rows.emplace_back(origin);
         row.status = hand_in ? HandInStatus::Marked : HandInStatus::Damaged;
-        if (hand_in) row.hand_in = *hand_in;
+        if (hand_in) row.hand_in = std::move(*hand_in);
+        co_await kRowEffort;
     }
-    if (!hand_ins.empty()) return;
+    if (!hand_ins.empty()) co_return;
     // The first bytes of zip, RAR, 7z, gzip and PDF files.
     constexpr std::array kSignatures{"PK\3\4", "Rar!\x1A", "7z\xBC\xAF", "\x1F\x8B", "%PDF"};
     const bool is_archive =
@@ -183,23 +200,26 @@ bool has_other_name(const HandInRow& row) {
     return !names_agree(typed, account.number);
 }
 
-void compare_rows(std::vector<HandInRow>& rows) {
-    for_each_group(
-        rows, [](const HandInRow& row) { return row.identity(); }, compare_own_rows);
-    for_each_group(rows, contents_of, flag_if_several_students<HandInFlag::Alike>);
-    for_each_group(
-        rows, [](const HandInRow& row) { return folded_name(row.hand_in.student); },
-        flag_if_several_students<HandInFlag::SameName>);
+Resumable<> compare_rows(std::vector<HandInRow>& rows) {
+    co_await for_each_group(rows, identity_of, compare_own_rows);
+    co_await for_each_group(rows, contents_of, flag_if_several_students<HandInFlag::Alike>);
+    co_await for_each_group(rows, typed_name_key, flag_if_several_students<HandInFlag::SameName>);
     // Rows without a student come last, and those of one student keep their order, because their addresses break the
     // tie.
+    const std::vector<HandInRow*> kept = co_await rows_to_keep(rows);
     std::set<std::tuple<bool, std::string, HandInRow*>> order;
-    for (HandInRow* row : rows_to_keep(rows))
+    for (HandInRow* row : kept) {
         order.emplace(row->student().empty(), normalized_student(row->student()), row);
+        co_await kRowEffort;
+    }
     std::vector<HandInRow> sorted;
     sorted.reserve(order.size());
-    for (const auto& entry : order)
-        sorted.push_back(std::move(*std::get<HandInRow*>(entry)));
-    rows = std::move(sorted);
+    for (; !order.empty(); order.erase(order.begin())) {
+        sorted.push_back(std::move(*std::get<HandInRow*>(*order.begin())));
+        co_await kRowEffort;
+    }
+    rows.swap(sorted);
+    co_await dispose_of(sorted);
 }
 
 int points_of(const Exercise& exercise, const TaskMark& mark) {
@@ -231,7 +251,7 @@ const HandInRow* deciding_row(const Assignment& assignment, std::span<const Hand
     return found;
 }
 
-TaskSummary summarize_task(std::span<const HandInRow> rows, std::size_t task) {
+Resumable<TaskSummary> summarize_task(std::span<const HandInRow> rows, std::size_t task) {
     TaskSummary summary;
     std::map<WrongAnswer, std::vector<std::size_t>> rows_by_answer;
     for (std::size_t row = 0; row < rows.size(); ++row) {
@@ -240,13 +260,14 @@ TaskSummary summarize_task(std::span<const HandInRow> rows, std::size_t task) {
         ++summary.outcomes[static_cast<std::size_t>(mark.outcome)];
         for (const WrongAnswer& wrong : mark.wrong)
             rows_by_answer[wrong].push_back(row);
+        co_await Effort{kRowEffort.amount / 8};
     }
     for (auto& [wrong, its_rows] : rows_by_answer) {
         if (its_rows.size() <= summary.commonest_rows.size()) continue;
         summary.commonest = wrong;
         summary.commonest_rows = std::move(its_rows);
     }
-    return summary;
+    co_return summary;
 }
 
 } // namespace app

@@ -89,8 +89,11 @@ struct HandInRow {
     }
 };
 
+// HandInRow::identity(), as a key by which rows are grouped.
+std::string identity_of(const HandInRow& row);
+
 // Adds a copy of `origin` for each hand-in in the text, or one if it has none.
-void add_rows(const HandInRow& origin, std::string_view text, std::vector<HandInRow>& rows);
+Resumable<> add_rows(const HandInRow& origin, std::string_view text, std::vector<HandInRow>& rows);
 
 // Returns whether the student's copy had the exercise as it is now. That is assumed if neither side records it.
 bool had_exercise(const Assignment& assignment, const HandIn& hand_in, const Exercise& exercise);
@@ -102,7 +105,7 @@ void mark_row(const Assignment& assignment, HandInRow& row);
 bool has_other_name(const HandInRow& row);
 
 // Finds duplicates and copies among marked rows, removes an account's superfluous files, and sorts by student.
-void compare_rows(std::vector<HandInRow>& rows);
+Resumable<> compare_rows(std::vector<HandInRow>& rows);
 
 // Points are counted in hundredths.
 int points_of(const Exercise& exercise, const TaskMark& mark);
@@ -119,6 +122,6 @@ struct TaskSummary {
     WrongAnswer commonest;
     std::vector<std::size_t> commonest_rows; // empty if no answer is wrong
 };
-TaskSummary summarize_task(std::span<const HandInRow> rows, std::size_t task);
+Resumable<TaskSummary> summarize_task(std::span<const HandInRow> rows, std::size_t task);
 
 } // namespace app

@@ -28,13 +28,25 @@ std::string checksum_of(std::string_view json) {
 
 // --- Cleaning: undoes what mail programs, word processors and web forms do to a pasted hand-in ---
 
+bool may_be_in_hand_in(char c) {
+    const bool is_letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+    return is_letter || (c >= '0' && c <= '9') || c == '-' || c == '_' || c == ':' || c == '.';
+}
+
+// Like find_first_of(), which is several times slower. It returns the text's size if there is neither.
+std::size_t find_either(std::string_view text, char a, char b, std::size_t from) {
+    const std::string_view rest = text.substr(std::min(from, text.size()));
+    return static_cast<std::size_t>(std::ranges::find_if(rest, [=](char c) { return c == a || c == b; }) -
+                                    rest.begin()) +
+           text.size() - rest.size();
+}
+
 // Appends the character if it may be part of a hand-in.
 void append_cleaned(std::string& text, char32_t code) {
     char c = file::to_ascii(code);
     if (code >= U'‐' && code <= U'–') c = '-'; // the typographic hyphens and dashes
     if (code == U'。') c = '.';
-    const bool is_letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-    if (is_letter || (c >= '0' && c <= '9') || c == '-' || c == '_' || c == ':' || c == '.') text += c;
+    if (may_be_in_hand_in(c)) text += c;
     if (code == U'—') text += "--"; // undoes autocorrection
 }
 
@@ -63,8 +75,8 @@ raft::Character first_entity(std::string_view text) {
 // first character.
 raft::Character next_character(std::string_view text) {
     if (text.front() == '<') {
-        const std::size_t end = text.find_first_of("<>", 1);
-        if (end == std::string_view::npos || text[end] == '<') return {' ', 1};
+        const std::size_t end = find_either(text, '<', '>', 1);
+        if (end == text.size() || text[end] == '<') return {' ', 1};
         const std::string_view tag = text.substr(0, end + 1);
         if (tag.find("answers:") != std::string_view::npos) return {' ', 1}; // a hand-in in angle brackets
         return {tag == "<w:noBreakHyphen/>" ? U'-' : U' ', tag.size()};
@@ -81,34 +93,51 @@ raft::Character next_character(std::string_view text) {
     return raft::first_character(text);
 }
 
-std::string cleaned(std::string_view text) {
-    std::string result;
-    while (!text.empty()) {
+// Moves at least `bytes` bytes of the text, or all of it, to `clean`.
+void clean_part(std::string_view& text, std::size_t bytes, std::string& clean) {
+    for (const std::size_t rest = text.size() - std::min(bytes, text.size()); text.size() > rest;) {
+        const std::string_view part = text.substr(0, text.size() - rest);
+        const auto plain = static_cast<std::size_t>(std::ranges::find_if_not(part, may_be_in_hand_in) - part.begin());
+        clean += part.substr(0, plain);
+        text.remove_prefix(plain);
+        if (text.empty()) return;
         const raft::Character next = next_character(text);
-        append_cleaned(result, next.code);
+        append_cleaned(clean, next.code);
         text.remove_prefix(next.bytes);
     }
-    return result;
 }
 
-// Returns what follows each marker in a cleaned text. A marker that has changed its case or lost its hyphen counts only
-// before the version, because "Raftarium answers:" may be prose.
-std::vector<std::string_view> payloads_in(std::string_view text) {
-    std::vector<std::string_view> payloads;
-    for (std::size_t colon = text.find(':'); colon != std::string_view::npos; colon = text.find(':', colon + 1)) {
-        const std::string_view before = text.substr(0, colon + 1);
-        const std::string_view after = text.substr(colon + 1);
-        if (!before.ends_with(kMarker)) {
-            const bool may_end_marker = before.ends_with("s:") || before.ends_with("S:") || before.ends_with("-:");
-            if (!may_end_marker || !after.starts_with(kVersion)) continue;
-            const std::size_t start = colon - std::min(colon, 2 * kMarker.size()); // allows for added hyphens
-            std::string marker = file::normalize_name(before.substr(start));
-            std::erase(marker, '-');
-            if (!marker.ends_with("raftariumanswers:")) continue;
-        }
-        payloads.push_back(after.substr(0, after.find_first_of(".:", kVersion.size())));
+// Returns whether a cleaned text has a marker that ends at this colon. One that has changed its case or lost its hyphen
+// counts only before the version, because "Raftarium answers:" may be prose.
+bool has_marker_at(std::string_view text, std::size_t colon) {
+    const std::string_view before = text.substr(0, colon + 1);
+    if (before.ends_with(kMarker)) return true;
+    const bool may_end_marker = before.ends_with("s:") || before.ends_with("S:") || before.ends_with("-:");
+    if (!may_end_marker || !text.substr(colon + 1).starts_with(kVersion)) return false;
+    const std::size_t start = colon - std::min(colon, 2 * kMarker.size()); // allows for added hyphens
+    std::string marker = file::normalize_name(before.substr(start));
+    std::erase(marker, '-');
+    return marker.ends_with("raftariumanswers:");
+}
+
+// Cleans the text into `clean`, and returns what follows each marker there.
+Resumable<std::vector<std::string_view>> payloads_in(std::string_view text, std::string& clean) {
+    constexpr Effort kColonEffort{16};
+    clean.reserve(text.size());
+    while (!text.empty()) {
+        const std::size_t size = text.size();
+        clean_part(text, kStepEffort.amount, clean);
+        co_await Effort{size - text.size()};
     }
-    return payloads;
+    std::vector<std::string_view> payloads;
+    for (std::size_t colon = clean.find(':'); colon != std::string::npos; colon = clean.find(':', colon + 1)) {
+        co_await kColonEffort;
+        if (!has_marker_at(clean, colon)) continue;
+        const std::string_view after = std::string_view(clean).substr(colon + 1);
+        payloads.push_back(after.substr(0, find_either(after, '.', ':', kVersion.size())));
+        co_await Effort{payloads.back().size()};
+    }
+    co_return payloads;
 }
 
 // --- Reading ---
@@ -180,26 +209,30 @@ std::string write_hand_in(const HandIn& hand_in) {
     return std::string(kMarker) + std::string(kVersion) + file::encode_base64url(checksum_of(json) + json) + '.';
 }
 
-bool contains_hand_in(std::string_view text) {
-    return !payloads_in(cleaned(text)).empty();
+Resumable<bool> contains_hand_in(std::string_view text) {
+    const HandInsSize size = co_await measure_hand_ins(text);
+    co_return size.count > 0;
 }
 
-HandInsSize measure_hand_ins(std::string_view text) {
-    HandInsSize size;
-    const std::string clean = cleaned(text);
-    for (const std::string_view payload : payloads_in(clean)) {
-        ++size.count;
+Resumable<HandInsSize> measure_hand_ins(std::string_view text) {
+    std::string clean;
+    const std::vector<std::string_view> payloads = co_await payloads_in(text, clean);
+    HandInsSize size{.count = payloads.size()};
+    for (const std::string_view payload : payloads)
         size.bytes += std::min(payload.size(), kMaxLineBytes);
-    }
-    return size;
+    co_return size;
 }
 
-std::vector<std::optional<HandIn>> read_hand_ins(std::string_view text) {
+Resumable<std::vector<std::optional<HandIn>>> read_hand_ins(std::string_view text, std::size_t max_count) {
+    std::string clean;
+    const std::vector<std::string_view> payloads = co_await payloads_in(text, clean);
     std::vector<std::optional<HandIn>> hand_ins;
-    const std::string clean = cleaned(text);
-    for (const std::string_view payload : payloads_in(clean))
+    for (const std::string_view payload : payloads) {
+        if (hand_ins.size() == max_count) break;
         hand_ins.push_back(read_payload(payload));
-    return hand_ins;
+        co_await Effort{kRowEffort.amount + payload.size()};
+    }
+    co_return hand_ins;
 }
 
 } // namespace app

@@ -1,11 +1,13 @@
 // What a student hands in.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "app/homework/assignment/assignment.h"
+#include "app/system/resumable.h"
 
 namespace app {
 
@@ -22,17 +24,17 @@ struct HandIn {
 // Returns one line of ASCII without spaces. It has a checksum against accidents, not against forgery.
 std::string write_hand_in(const HandIn& hand_in);
 
-bool contains_hand_in(std::string_view text);
+Resumable<bool> contains_hand_in(std::string_view text);
 
 struct HandInsSize {
     std::size_t count = 0;
     std::size_t bytes = 0;
 };
 // Measures what read_hand_ins would decode, so that a caller can refuse a text that holds too much.
-HandInsSize measure_hand_ins(std::string_view text);
+Resumable<HandInsSize> measure_hand_ins(std::string_view text);
 
 // Finds all lines of write_hand_in in any text, even if mail, a word processor or a web page has wrapped, quoted or
 // escaped them. A damaged one is nullopt.
-std::vector<std::optional<HandIn>> read_hand_ins(std::string_view text);
+Resumable<std::vector<std::optional<HandIn>>> read_hand_ins(std::string_view text, std::size_t max_count = SIZE_MAX);
 
 } // namespace app

@@ -2,6 +2,7 @@
 #include "app/framework/feature.h"
 #include "app/homework/ui/assignment_screen.h"
 #include "app/homework/ui/editor_screen.h"
+#include "app/homework/ui/file_peeks.h"
 #include "app/homework/ui/marks_screen.h"
 #include "app/homework/ui/new_challenge_screen.h"
 #include "app/homework/ui/run_drafts.h"
@@ -141,6 +142,12 @@ Actions route_hand_ins(const Workspace& workspace, const Screen* top, const Open
     return {MarkHandIns{}, hand_ins}; // the screen of the marks takes them
 }
 
+bool open_as_hand_ins(const std::vector<std::string>& paths, Actions& consequences) {
+    std::optional<Action> opening = peek_at_files(paths, /*are_for_marking=*/false);
+    if (opening) consequences = {std::move(*opening)};
+    return opening.has_value();
+}
+
 Actions make_challenge(const Workspace& workspace) {
     // A challenge cannot begin in an imported trace. In that case, go to Play, which always shows a simulated run, and
     // try again.
@@ -174,6 +181,10 @@ bool apply_homework_action(const Workspace& workspace, const Screen* top, const 
         consequences = {route_assignment(workspace, *open)};
     } else if (const auto* hand_ins = action.get_if<OpenHandIns>()) {
         consequences = route_hand_ins(workspace, top, *hand_ins);
+    } else if (const auto* file = action.get_if<OpenFile>()) {
+        return open_as_hand_ins({file->path}, consequences);
+    } else if (const auto* files = action.get_if<OpenDropped>()) {
+        return open_as_hand_ins(files->paths, consequences);
     } else if (action.is<ReturnToAssignment>()) {
         consequences = {PushScreen{std::make_shared<AssignmentScreen>(workspace, homework.last_shown())}};
     } else if (const auto* unfinished = action.get_if<ContinueHomework>()) {
@@ -212,6 +223,7 @@ Feature homework_feature() {
         .has_work_in_memory =
             [](const Workspace& workspace) { return workspace.shared.get<Teaching>().has_hand_ins(); },
         .apply = apply_homework_action,
+        .make_service = make_peek_service,
     };
 }
 

@@ -12,6 +12,7 @@
 #include "app/homework/ui/assignment_screen.h"
 #include "app/homework/ui/editor_screen.h"
 #include "app/homework/ui/encoding_choice.h"
+#include "app/homework/ui/file_peeks.h"
 #include "app/homework/ui/review_screen.h"
 #include "raft/core/join.h"
 
@@ -27,10 +28,8 @@ struct ReplaceGrades : ScreenAction {
 struct CloseMoodleSteps : ScreenAction {};
 struct ClearHandIns : ScreenAction {};
 struct EditMarkedAssignment : ScreenAction {};
-struct SaveGradebook : ScreenAction {};
-struct SaveAllFeedback : ScreenAction {};
-struct SaveMarksTable : ScreenAction {
-    bool has_decimal_comma = false;
+struct SaveMarksFile : ScreenAction {
+    MarksFile::Kind kind{};
 };
 
 void checklist_line(const Style& style, CheckMark mark, std::string_view text) {
@@ -119,15 +118,15 @@ void draw_gradebook_input(const PageContext& context, const Marking& marking) {
 }
 
 void save_marks_items(const PageContext& context, const Marking& marking) {
-    const auto item = [&](const char* key, const Action& action, bool is_possible) {
+    const auto item = [&](const char* key, MarksFile::Kind kind, bool is_possible) {
         const bool is_enabled = is_possible && !marking.rows().empty();
         if (ImGui::MenuItem(context.style.imgui_label(key, key).c_str(), nullptr, false, is_enabled))
-            context.actions.push_back(action);
+            context.actions.emplace_back(SaveMarksFile{{}, kind});
     };
-    item("marks.save_gradebook", SaveGradebook{}, marking.can_fill_gradebook());
-    item("marks.save_feedback", SaveAllFeedback{}, !marking.results().students.empty());
-    item("marks.save_table", SaveMarksTable{}, true);
-    item("marks.save_comma", SaveMarksTable{{}, /*has_decimal_comma=*/true}, true);
+    item("marks.save_gradebook", MarksFile::Kind::Gradebook, marking.can_fill_gradebook());
+    item("marks.save_feedback", MarksFile::Kind::Feedback, !marking.results().students.empty());
+    item("marks.save_table", MarksFile::Kind::Table, true);
+    item("marks.save_comma", MarksFile::Kind::TableWithDecimalComma, true);
 }
 
 } // namespace
@@ -150,15 +149,24 @@ std::string MarksScreen::spoken_text() const {
            });
 }
 
-OfferTextFile MarksScreen::offer(std::string_view ending, std::string text, bool is_for_moodle) {
-    has_offered_moodle_file_ = is_for_moodle;
-    return {file_stem(marking().assignment()->title.in(workspace().settings.language)).append(ending), std::move(text)};
+OfferTextFile MarksScreen::offer(MarksFile file) {
+    std::string name = file_stem(marking().assignment()->title.in(workspace().settings.language));
+    if (file.kind == MarksFile::Kind::Gradebook) {
+        name += "-grades.csv";
+        has_offered_moodle_file_ = marking().gradebook()->is_moodle();
+    } else if (file.kind == MarksFile::Kind::Feedback) {
+        name += "-feedback.zip";
+        has_offered_moodle_file_ = is_from_moodle(marking());
+    } else {
+        name += "-marks.csv";
+        has_offered_moodle_file_ = false;
+    }
+    return {name, std::move(file.bytes)};
 }
 
 // --- Actions ---
 
 bool MarksScreen::handle(const Action& action, Actions& consequences) {
-    const Language& language = workspace().language();
     if (take_files(action, consequences)) {
         consequences.emplace_back(ShowDialog{Dialog::None});
     } else if (const auto* review = action.get_if<ReviewWork>()) {
@@ -184,14 +192,8 @@ bool MarksScreen::handle(const Action& action, Actions& consequences) {
         shows_moodle_steps_ = false;
     } else if (action.is<Undo>() && marking().can_undo_clear()) {
         job_.change_marking().undo_clear();
-    } else if (action.is<SaveGradebook>()) {
-        consequences.emplace_back(
-            offer("-grades.csv", marking().filled_gradebook(language.code), marking().gradebook()->is_moodle()));
-    } else if (const auto* table = action.get_if<SaveMarksTable>()) {
-        consequences.emplace_back(offer("-marks.csv", marks_csv(marking(), language.catalog, table->has_decimal_comma),
-                                        /*is_for_moodle=*/false));
-    } else if (action.is<SaveAllFeedback>()) {
-        job_.start_feedback(language);
+    } else if (const auto* save = action.get_if<SaveMarksFile>()) {
+        job_.start_file(save->kind, workspace().language());
     } else {
         return false;
     }
@@ -200,8 +202,8 @@ bool MarksScreen::handle(const Action& action, Actions& consequences) {
 
 // Returns false if the action opens nothing that belongs on this screen.
 bool MarksScreen::take_files(const Action& action, Actions& consequences) {
-    if (const auto* file = action.get_if<OpenFile>()) return take_paths({file->path}, consequences);
-    if (const auto* files = action.get_if<OpenDropped>()) return take_paths(files->paths, consequences);
+    if (const auto* file = action.get_if<OpenFile>()) return take_opened({file->path}, consequences);
+    if (const auto* files = action.get_if<OpenDropped>()) return take_opened(files->paths, consequences);
     if (const auto* open = action.get_if<OpenAssignment>()) {
         take_assignment(open->assignment, consequences);
         return true;
@@ -217,15 +219,22 @@ bool MarksScreen::take_files(const Action& action, Actions& consequences) {
     return true;
 }
 
+// Without an assignment, the user may be a student who wants to continue, which only a look at the files can tell.
+bool MarksScreen::take_opened(const std::vector<std::string>& paths, Actions& consequences) {
+    if (marking().assignment() != nullptr) return take_paths(paths, consequences);
+    if (find_assignment_among(paths).others.empty()) return false;
+    consequences.push_back(*peek_at_files(paths, /*are_for_marking=*/true));
+    return true;
+}
+
 // Here any file but the assignment counts as a hand-in, so that one without answers gets a row that says so.
 bool MarksScreen::take_paths(const std::vector<std::string>& paths, Actions& consequences) {
     // A student may hand in a lesson too, which must not replace the teacher's assignment.
-    const bool has_assignment = marking().assignment() != nullptr;
-    const bool expects_assignment = !has_assignment || paths.size() == 1;
+    const bool expects_assignment = marking().assignment() == nullptr || paths.size() == 1;
     const SortedPaths sorted = expects_assignment ? find_assignment_among(paths) : SortedPaths{.others = paths};
     if (sorted.others.empty()) return false;
-    job_.lone_hand_in = has_assignment ? std::nullopt : lone_hand_in(peek(sorted.others));
-    job_.change_marking().add(DownloadReader(sorted.others));
+    job_.lone_hand_in.reset();
+    job_.change_marking().add(read_download(sorted.others));
     if (sorted.assignment) consequences.emplace_back(OpenLesson{*sorted.assignment, {}});
     return true;
 }
@@ -241,7 +250,10 @@ void MarksScreen::take_assignment(const Assignment& opened, Actions& consequence
     } else if (job_.lone_hand_in && job_.lone_hand_in->fingerprint == opened.fingerprint) {
         consequences = {open_as_student(workspace(), opened), ResumeFromHandIn{{}, *job_.lone_hand_in}};
         // It was never meant for marking, so no copy of it stays behind for the next user.
-        if (marking().assignment() == nullptr && marking().received().size() <= 1) job_.change_marking() = Marking();
+        if (marking().assignment() == nullptr && marking().received().size() <= 1) {
+            job_.change_marking().clear();
+            job_.change_marking().forget_cleared();
+        }
         job_.lone_hand_in.reset();
     } else {
         consequences.emplace_back(ShowNotice{{.is_error = true, .key = "marks.students_copy"}});
@@ -252,8 +264,7 @@ void MarksScreen::take_assignment(const Assignment& opened, Actions& consequence
 
 void MarksScreen::draw_page(const PageContext& context) {
     const Style& style = context.style;
-    if (auto archive = job_.take_feedback())
-        context.actions.emplace_back(offer("-feedback.zip", std::move(*archive), is_from_moodle(marking())));
+    if (auto file = job_.take_file()) context.actions.emplace_back(offer(std::move(*file)));
     draw_column(style, "###marks", kPageWidth, [&] {
         draw_assignment_input(context);
         draw_hand_ins_input(style, marking());

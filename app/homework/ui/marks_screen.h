@@ -26,9 +26,10 @@ class MarksScreen final : public PageScreen, public Animated {
     void draw_page(const PageContext& context) override;
     bool handle(const Action& action, Actions& consequences) override;
     bool take_files(const Action& action, Actions& consequences);
+    bool take_opened(const std::vector<std::string>& paths, Actions& consequences);
     bool take_paths(const std::vector<std::string>& paths, Actions& consequences);
     void take_assignment(const Assignment& opened, Actions& consequences);
-    OfferTextFile offer(std::string_view ending, std::string text, bool is_for_moodle);
+    OfferTextFile offer(MarksFile file);
 
     void draw_assignment_input(const PageContext& context) const;
     void draw_buttons(const PageContext& context) const;

@@ -150,11 +150,7 @@ class MarksTables {
         const std::string wanted = folded_name(state_.searched_student);
         if (wanted.empty()) return listed;
         std::erase_if(listed, [&](std::size_t index) {
-            const HandInRow& row = marking_.rows()[index];
-            const auto& [platform, id, name, number, email] = row.account;
-            const std::string searchable =
-                row.is_anonymous ? id : row.hand_in.student + '/' + name + '/' + id + '/' + number + '/' + email;
-            return folded_name(searchable).find(wanted) == std::string::npos;
+            return marking_.results().search_texts[index].find(wanted) == std::string::npos;
         });
         return listed;
     }

@@ -70,9 +70,11 @@ std::size_t ReviewScreen::student_index() const {
 // Returns whether this hand-in could count, and another one of the same student has points.
 bool ReviewScreen::has_rival_hand_in() const {
     if (row().tasks.empty() && row().status != HandInStatus::Superseded) return false;
-    return std::ranges::any_of(job_.marking().rows(), [&](const HandInRow& other) {
-        return &other != &row() && !other.tasks.empty() && other.identity() == student_;
-    });
+    const Marking::Results& results = job_.marking().results();
+    for (std::size_t other = 0; other < results.rows.size(); ++other) {
+        if (other != row_ && results.identities[other] == student_ && !results.rows[other].tasks.empty()) return true;
+    }
+    return false;
 }
 
 void ReviewScreen::review_current_task() {

@@ -91,20 +91,21 @@ TEST_F(EncodingChoice, comes_before_a_gradebook_is_filled) {
     EXPECT_FALSE(marking().can_fill_gradebook());
     choose("euc-kr");
     ASSERT_TRUE(marking().can_fill_gradebook());
-    EXPECT_THAT(marking().filled_gradebook("en"), testing::ContainsRegex("김민준,501,A,[1-9]"));
+    EXPECT_THAT(marking().filled_gradebook("en").finish(), testing::ContainsRegex("김민준,501,A,[1-9]"));
 }
 
 TEST(EncodingPreviews, show_names_rather_than_headers_ids_or_statuses) {
     EXPECT_EQ(app::preview_encodings("\xC4;B;C\n\xE9 1;sp\xE4t;Jos\xE9\n\xE9 2;sp\xE4t;Zo\xEB\n\xE9 3;sp\xE4t;Ann\n")
+                  .finish()
                   .at(0)
                   .names,
               "José, Zoë");
-    EXPECT_EQ(app::preview_encodings("Pr\xE9nom,B\nAnn,1\n").at(0).names, "Prénom");
+    EXPECT_EQ(app::preview_encodings("Pr\xE9nom,B\nAnn,1\n").finish().at(0).names, "Prénom");
 }
 
 TEST(EncodingPreviews, leave_out_an_encoding_in_which_another_cell_is_invalid) {
     const auto has_gbk = [](std::string_view csv) {
-        return std::ranges::any_of(app::preview_encodings(csv),
+        return std::ranges::any_of(app::preview_encodings(csv).finish(),
                                    [](const app::EncodingPreview& preview) { return preview.encoding->name == "gbk"; });
     };
     EXPECT_TRUE(has_gbk("Name,Remark\n\xCD\xF5\xCE\xB0,\n"));

@@ -19,12 +19,12 @@ TEST(GradescopeList, a_long_one_is_read_in_parts_and_whole) {
     const std::string path = (folder.path() / "submission_metadata.yml").string();
     app::write_whole_file(path, yaml);
 
-    app::DownloadReader reader({&path, 1});
-    int steps = 0;
-    for (; !reader.is_done(); ++steps)
-        reader.read_next();
+    app::Resumable<app::Download> reading = app::read_download({path});
+    int steps = 1;
+    while (!reading.step())
+        ++steps;
     EXPECT_GE(steps, 4);
-    const app::Submitters& submitters = reader.download().submitters;
+    const app::Submitters& submitters = reading.result().submitters;
     ASSERT_EQ(submitters.size(), kStudents);
     for (const auto& [submission, accounts] : submitters)
         EXPECT_TRUE(submission.ends_with("/submission_" + accounts.at(0).id)) << submission;

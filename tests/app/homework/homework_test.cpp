@@ -132,8 +132,9 @@ TEST(Homework, the_teacher_chooses_which_of_two_hand_ins_counts) {
                      app::write_hand_in(perfect_hand_in(assignment, "Student 1")));
     const auto grade = [&] {
         wait_until_idle(ui);
-        return std::string(
-            app::read_csv(screen_as<app::MarksScreen>(ui).marking().filled_gradebook("en")).records[1][4]);
+        return std::string(app::read_csv(screen_as<app::MarksScreen>(ui).marking().filled_gradebook("en").finish())
+                               .finish()
+                               .records[1][4]);
     };
     EXPECT_EQ(grade(), "");
     EXPECT_EQ(screen_as<app::MarksScreen>(ui).marking().results().undecided_count, 1U);
@@ -209,8 +210,9 @@ TEST(Homework, a_mark_leads_to_the_answer_and_its_reason_or_to_the_run) {
     ui.choose({"back", "marks.save", "marks.save_feedback"});
     wait_until_idle(ui);
     ui.apply(app::SaveTextFile{(ui.folder() / "feedback.zip").string()});
-    app::ZipReader archive({read_text_file(ui.folder() / "feedback.zip")}, 1);
-    EXPECT_THAT(archive.read(archive.entries().at(0)).value(),
+    app::ZipReader archive({read_text_file(ui.folder() / "feedback.zip")});
+    archive.list_entries(1).finish();
+    EXPECT_THAT(archive.read(archive.entries().at(0)).finish().value(),
                 AllOf(HasSubstr("8 of 13"), HasSubstr("unanswered · 0 / 1"), HasSubstr("wrong · 0 / 2")));
 }
 
@@ -301,14 +303,14 @@ Cost grade_class(const app::Assignment& assignment, int size) {
     };
     app::Marking marking;
     marking.set_assignment(assignment);
-    marking.add(app::DownloadReader(paths));
+    marking.add(app::read_download(paths));
     while (marking.is_busy()) {
         marking.step();
         count_step();
     }
     EXPECT_EQ(marking.rows().at(marking.results().attention_first.at(0)).status, app::HandInStatus::Missing);
 
-    const app::Sheet filled = app::read_csv(marking.filled_gradebook("en"));
+    const app::Sheet filled = app::read_csv(marking.filled_gradebook("en").finish()).finish();
     std::set<std::size_t> students;
     for (std::size_t i = 0; i < marking.results().students.size(); ++i, count_step()) {
         const app::ExportedText page = app::feedback_page(marking, i, languages().get("en"));

@@ -34,7 +34,7 @@ class MoodleMarks : public testing::Test {
         wait_until_idle(ui);
         ui.click("marks.save");
         save_as(ui, "marks.save_gradebook", ui.folder() / "filled.csv");
-        return std::string(app::read_csv(read_text_file(ui.folder() / "filled.csv")).records.at(1)[3]);
+        return std::string(app::read_csv(read_text_file(ui.folder() / "filled.csv")).finish().records.at(1)[3]);
     }
 
     app::Assignment assignment = assignment_in(teacher_copy());

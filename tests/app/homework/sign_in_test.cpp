@@ -232,7 +232,7 @@ TEST(SignIn, another_spelling_gets_the_stored_work_and_hands_in_its_variant) {
         ui.click("sign_in.own");
         open_homework(ui, folder);
         enter_name(ui, second);
-        const auto hand_in = app::read_hand_ins(shown_work(ui).hand_in_file("en").text).at(0);
+        const auto hand_in = app::read_hand_ins(shown_work(ui).hand_in_file("en").text).finish().at(0);
         ASSERT_TRUE(hand_in);
         EXPECT_EQ(hand_in->student, first);
         EXPECT_EQ(hand_in->answers, perfect.answers);

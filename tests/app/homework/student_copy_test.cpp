@@ -34,7 +34,7 @@ TEST(StudentCopy, gives_a_hand_in_whose_line_the_teachers_copy_marks) {
         player.give(line);
         work.record(0, player);
         std::vector<app::HandInRow> rows;
-        app::add_rows({}, work.hand_in_file("en").text, rows);
+        app::add_rows({}, work.hand_in_file("en").text, rows).finish();
         app::mark_row(original, rows.at(0));
         EXPECT_EQ(total_points(original, rows.at(0)), hundredths) << line;
     }

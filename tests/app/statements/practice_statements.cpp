@@ -477,7 +477,7 @@ const Registration kPractice([](Registry& registry) {
                      "quiz.highest_safe",  "goal.commit",        "goal.leader",      "goal.lose_entry",
                      "practice.try_move",  "practice.rule_says", "practice.section", "practice.wrong_suspect",
                      "quiz.number",        "sheet.key",          "sheet.variant",    "marks.assignment",
-                     "marks.total_of",     "encoding.*"});
+                     "marks.total_of",     "marks.reading",      "encoding.*"});
     registry.general_texts({"exam.stale_leader"});
     // About the user's input and score.
     registry.general_texts({"exam.not_a_term", "exam.hole", "exam.several_logs", "exam.two_readings",

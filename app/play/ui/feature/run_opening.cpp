@@ -227,7 +227,6 @@ Actions open_path(const Workspace& workspace, const std::string& path, std::opti
 
 Actions open_dropped(const Workspace& workspace, const std::vector<std::string>& paths) {
     if (paths.empty()) return {};
-    if (auto opening = find_opening(workspace.features, &FileTypes::from_paths, paths)) return {std::move(*opening)};
     Actions actions = open_path(workspace, paths.front(), {});
     if (paths.size() == 1) return actions;
     const std::string name = std::filesystem::path(paths.front()).filename().string();

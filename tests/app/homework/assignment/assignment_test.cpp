@@ -155,7 +155,8 @@ TEST(GeneratedQuestion, needs_thought) {
 TEST(HandIn, survives_mail_and_web_pages_but_not_a_changed_character) {
     const HandIn original = perfect_work(homework(), "学生 \"1\"");
     const std::string line = write_hand_in(original);
-    EXPECT_EQ(read_hand_ins("<p>Here it is: " + line.substr(0, 50) + "<wbr>\r\n> " + line.substr(50) + " Thanks.</p>"),
+    EXPECT_EQ(read_hand_ins("<p>Here it is: " + line.substr(0, 50) + "<wbr>\r\n> " + line.substr(50) + " Thanks.</p>")
+                  .finish(),
               std::vector{std::optional(original)});
     const std::vector<std::optional<HandIn>> one_damaged_hand_in(1); // its element is nullopt
     // Changes each character between the colon and the final dot. The last of them is left alone, because it has
@@ -163,7 +164,7 @@ TEST(HandIn, survives_mail_and_web_pages_but_not_a_changed_character) {
     for (std::size_t at = line.find(':') + 1; at + 2 < line.size(); ++at) {
         std::string changed = line;
         changed[at] = changed[at] == 'A' ? 'B' : 'A';
-        EXPECT_EQ(read_hand_ins(changed), one_damaged_hand_in) << at;
+        EXPECT_EQ(read_hand_ins(changed).finish(), one_damaged_hand_in) << at;
     }
 }
 
@@ -195,9 +196,9 @@ TEST(HandIn, is_read_in_the_forms_that_other_programs_give_it) {
     for (const char* gap : {"\u00AD", "&shy;", "\u200B", "\u00A0", "&nbsp;<br>", "\n&gt; ", "=\r\n", "\\n", "\\par\n"})
         forms.push_back(replaced(replaced(line, "J", std::string(gap) + 'J'), "swers", gap + std::string("swers")));
     for (const std::string& form : forms)
-        EXPECT_EQ(read_hand_ins(form), std::vector{std::optional(original)}) << form;
+        EXPECT_EQ(read_hand_ins(form).finish(), std::vector{std::optional(original)}) << form;
     // A word processor has hyphenated the line. Offset 30 lies within the encoded answers.
-    EXPECT_TRUE(read_hand_ins(write_hand_in({"1", "2", {}}).insert(30, "-\n")).at(0));
+    EXPECT_TRUE(read_hand_ins(write_hand_in({"1", "2", {}}).insert(30, "-\n")).finish().at(0));
 }
 
 TEST(Variant, ignores_the_case_of_other_alphabets_unless_that_would_change_an_older_assignment) {
@@ -217,7 +218,7 @@ TEST(Marks, report_a_task_that_has_changed_but_not_a_new_text_or_par) {
         const Assignment given = homework();
         HandInRow row{.hand_in = perfect_work(given, "1")};
         row.hand_in.digests = {given.exercises[0].digest, given.exercises[1].digest};
-        row.hand_in = read_hand_ins(write_hand_in(row.hand_in)).at(0).value();
+        row.hand_in = read_hand_ins(write_hand_in(row.hand_in)).finish().at(0).value();
         const auto edited = std::get<Assignment>(assignment_with(replaced(steps, from, to)));
         mark_row(edited, row);
         EXPECT_EQ(row.status, total_points(edited, row) ? HandInStatus::Marked : HandInStatus::TaskChanged);
@@ -244,7 +245,7 @@ TEST(Marks, name_the_commonest_error_across_variants_and_leave_different_totals_
     rows[1].hand_in.answers["who"] = rows[2].hand_in.answers["who"] = {"ABCDE"};
     for (HandInRow& row : rows)
         mark_row(assignment, row);
-    const TaskSummary summary = summarize_task(rows, 1);
+    const TaskSummary summary = summarize_task(rows, 1).finish();
     EXPECT_EQ(summary.commonest.kind, WrongAnswer::Kind::ExtraNode);
     EXPECT_EQ(summary.commonest_rows, (std::vector<std::size_t>{1, 2}));
     EXPECT_EQ(rows[0].tasks[1].outcome, TaskOutcome::Unanswered);
@@ -258,10 +259,10 @@ std::vector<HandInRow> marked_rows(const Assignment& assignment,
                                    const std::vector<std::pair<std::string, std::string>>& files) {
     std::vector<HandInRow> rows;
     for (const auto& [file, text] : files)
-        add_rows({.file = file}, text, rows);
+        add_rows({.file = file}, text, rows).finish();
     for (HandInRow& row : rows)
         mark_row(assignment, row);
-    compare_rows(rows);
+    compare_rows(rows).finish();
     return rows;
 }
 

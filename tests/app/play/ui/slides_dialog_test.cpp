@@ -32,7 +32,8 @@ TEST(SlidesDialog, saves_the_current_future_with_the_step_before_an_action) {
 TEST(SlidesDialog, saves_each_step_of_a_lesson_in_an_archive) {
     Interface ui({.lesson = "vote-refused"});
     save_slides(ui, ui.folder() / "steps.zip");
-    const app::ZipReader archive({.bytes = read_text_file(ui.folder() / "steps.zip")}, 100);
+    app::ZipReader archive({.bytes = read_text_file(ui.folder() / "steps.zip")});
+    archive.list_entries(100).finish();
     EXPECT_EQ(archive.entries().size(), ui.lesson()->lesson().steps.size());
 }
 

@@ -1,0 +1,28 @@
+// Decodes a text of many megabytes in steps, a run of whole lines at a time.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <variant>
+
+#include "app/system/resumable.h"
+
+namespace app {
+
+// Excel needs it to recognize UTF-8.
+inline constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
+
+struct InvalidLine {
+    std::size_t number = 0; // from 1
+};
+
+// See file::decode_unicode().
+Resumable<std::variant<std::string, InvalidLine>> decode_long_unicode(std::string_view bytes);
+
+// See os::from_code_page().
+Resumable<std::optional<std::string>> decode_long_code_page(std::string_view bytes, int code_page);
+
+// Converts valid UTF-16 that has its byte-order mark to UTF-8, and leaves all other bytes as they are.
+Resumable<> convert_utf16(std::string& bytes);
+
+} // namespace app

@@ -1,0 +1,127 @@
+// pugixml parses a buffer in one call, and keeps what precedes an error. So it gets the document in pieces. Each piece
+// is preceded by the elements that are still open, and followed by an element that marks the cut:
+//
+//   <sheetData><row>   <c r="B7"><v>3</v></c></row><row><c>   <cut/>
+//
+// If the parser reaches that element, the cut is not inside markup, and the element's ancestors begin the next piece.
+#include "app/system/xml_walk.h"
+
+#include <pugixml.hpp>
+
+#include "app/system/long_text.h"
+
+namespace app {
+namespace {
+
+constexpr std::size_t kXmlPieceBytes = kStepEffort.amount;
+
+std::string_view local_name(pugi::xml_node node) {
+    const std::string_view name = node.name();
+    return name.substr(name.find(':') + 1);
+}
+
+// Prefers the start of a tag. In a long text, it splits neither an entity nor CR LF.
+std::size_t likely_end_of_piece(std::string_view xml) {
+    if (xml.size() <= 2 * kXmlPieceBytes) return xml.size();
+    const std::string_view window = xml.substr(kXmlPieceBytes, kXmlPieceBytes);
+    for (const char c : {'<', '&', '\r'}) {
+        if (const std::size_t at = window.find(c); at != std::string_view::npos) return kXmlPieceBytes + at;
+    }
+    return 2 * kXmlPieceBytes;
+}
+
+// Returns the end of the markup that `cut` has split, given the error that this has caused.
+std::size_t end_of_markup(std::string_view xml, std::size_t cut, pugi::xml_parse_status error) {
+    std::string_view closing;
+    if (error == pugi::status_bad_comment) closing = "-->";
+    if (error == pugi::status_bad_cdata) closing = "]]>";
+    if (error == pugi::status_bad_pi) closing = "?>";
+    const std::size_t at = closing.empty() ? xml.find('<', cut + 1) : xml.find(closing, cut + 1 - closing.size());
+    return at == std::string_view::npos ? xml.size() : at + closing.size();
+}
+
+class XmlPiece {
+  public:
+    // `open` holds the start tags of the elements around the piece. Returns whether it is well formed up to its end.
+    bool parse(std::string_view open, std::string_view piece, bool is_last) {
+        constexpr unsigned kOptions = pugi::parse_default | pugi::parse_ws_pcdata | pugi::parse_fragment;
+        // A file may nest millions of elements, but a piece can close only as many as it has room to name.
+        const std::size_t reopened_bytes = std::min(open.size(), piece.size() + kXmlPieceBytes);
+        open.remove_prefix(std::min(open.size(), open.find('<', open.size() - reopened_bytes)));
+        buffer_.assign(open).append(piece).append(is_last ? "" : "<cut/>");
+        // The terminating zero is included, because text at the very end of a buffer would lose its last byte.
+        status_ =
+            document_.load_buffer_inplace(buffer_.data(), buffer_.size() + 1, kOptions, pugi::encoding_utf8).status;
+        piece_ = buffer_.data() + open.size();
+        pugi::xml_node last = document_.root();
+        while (!last.last_child().empty())
+            last = last.last_child();
+        // The document may have an element of the same name, but not at this address.
+        cut_ = !is_last && last.name() == piece_ + piece.size() + 1 ? last : pugi::xml_node();
+        return is_last ? status_ == pugi::status_ok : !cut_.empty();
+    }
+
+    pugi::xml_parse_status status() const { return status_; }
+
+    // Visits the nodes up to the cut, and keeps `open` up to date. Returns false if the visitor is full.
+    Resumable<bool> walk(XmlVisitor& visitor, std::string& open) const {
+        constexpr Effort kNodeEffort{16};
+        const auto leave = [&](pugi::xml_node node) {
+            if (node.type() != pugi::node_element) return;
+            visitor.end(local_name(node));
+            open.resize(open.rfind('<'));
+        };
+        for (pugi::xml_node node = document_.first_child(); !node.empty() && node != cut_;) {
+            if (node.type() != pugi::node_element) {
+                visitor.text(local_name(node.parent()), node.value());
+            } else if (!is_reopened(node)) {
+                visitor.begin(local_name(node), node);
+                open.append("<").append(node.name()).append(">");
+            }
+            if (visitor.is_full()) co_return false;
+            co_await kNodeEffort;
+            if (!node.first_child().empty()) {
+                node = node.first_child();
+                continue;
+            }
+            for (leave(node); node.next_sibling().empty() && !node.parent().empty(); leave(node))
+                node = node.parent();
+            node = node.next_sibling();
+        }
+        co_return true;
+    }
+
+  private:
+    bool is_reopened(pugi::xml_node element) const { return element.name() < piece_; }
+
+    std::string buffer_;
+    pugi::xml_document document_; // it points into `buffer_`
+    const char* piece_ = nullptr; // in `buffer_`
+    pugi::xml_node cut_;
+    pugi::xml_parse_status status_ = pugi::status_ok;
+};
+
+} // namespace
+
+Resumable<XmlOutcome> walk_xml(std::string xml, XmlVisitor& visitor) {
+    co_await convert_utf16(xml);
+    XmlPiece piece;
+    std::string open;
+    for (std::string_view rest = xml; !rest.empty();) {
+        std::size_t size = likely_end_of_piece(rest);
+        bool is_well_formed = piece.parse(open, rest.substr(0, size), size == rest.size());
+        if (!is_well_formed && size < rest.size()) {
+            const std::size_t cut = std::exchange(size, end_of_markup(rest, size, piece.status()));
+            if (size - cut > kMaxXmlMarkupBytes) co_return XmlOutcome::TooLarge;
+            is_well_formed = piece.parse(open, rest.substr(0, size), size == rest.size());
+        }
+        co_await Effort{size};
+        const bool has_room = co_await piece.walk(visitor, open);
+        if (!has_room) co_return XmlOutcome::TooLarge;
+        if (!is_well_formed) co_return XmlOutcome::Malformed;
+        rest.remove_prefix(size);
+    }
+    co_return open.empty() ? XmlOutcome::Read : XmlOutcome::Malformed;
+}
+
+} // namespace app

@@ -1,0 +1,130 @@
+// A large download is read and compared over many frames, and the teacher can act in between.
+#include <gmock/gmock.h>
+
+#include "app/homework/marks_files.h"
+#include "tests/app/homework/homework_helpers.h"
+#include "tests/app/homework/sample_class.h"
+
+namespace app_tests::practice_helpers {
+namespace {
+
+class LargeClass : public testing::Test {
+  protected:
+    // The hand-ins have no answers, so they are quickly marked.
+    std::string hand_in_of(int student) const {
+        return app::write_hand_in({fmt::format("Student {}", student), assignment.fingerprint, {}});
+    }
+
+    std::string form_of(int size) const {
+        std::string csv = "Name,Email,Answers\n";
+        for (int student = 1; student <= size; ++student)
+            csv += fmt::format("Student {0},s{0}@example.org,{1}\n", student, hand_in_of(student));
+        return csv;
+    }
+
+    std::string written(const std::string& name, const std::string& bytes) const {
+        const std::string path = (folder.path() / name).string();
+        app::write_whole_file(path, bytes);
+        return path;
+    }
+
+    static void wait_for_peek(Interface& ui) {
+        ASSERT_TRUE(ui.program().is_working());
+        EXPECT_EQ(ui.overlays().notice.value().key, "marks.reading");
+        while (ui.program().is_working())
+            ui.run_frames(1);
+        ui.run_frames();
+    }
+
+    static std::string table_of(app::Marking& marking) {
+        while (marking.is_busy())
+            marking.step();
+        return app::marks_csv(marking, languages().get("en").catalog, /*has_decimal_comma=*/false).finish();
+    }
+
+    const app::Assignment assignment = assignment_in(teacher_copy());
+    const TempFolder folder;
+};
+
+TEST_F(LargeClass, one_form_is_read_and_compared_in_many_steps) {
+    constexpr int kSize = 3000;
+    app::Marking marking;
+    marking.set_assignment(assignment);
+    marking.add(app::read_download({written("form.csv", form_of(kSize))}));
+    int reading_steps = 0;
+    int comparing_steps = 0;
+    for (; marking.received().empty(); ++reading_steps)
+        marking.step();
+    while (marking.marked_count() < kSize)
+        marking.step();
+    for (; marking.is_busy(); ++comparing_steps) {
+        EXPECT_THAT(marking.rows(), testing::IsEmpty());
+        marking.step();
+    }
+    EXPECT_EQ(marking.rows().size(), kSize);
+    // Each passes over the rows at least five times, and a step takes up to 100 of them.
+    EXPECT_GT(reading_steps, 5 * kSize / 100);
+    EXPECT_GT(comparing_steps, 5 * kSize / 100);
+}
+
+TEST_F(LargeClass, clearing_and_undoing_at_any_step_changes_no_mark) {
+    const std::vector paths{written("first.csv", form_of(70)), written("second.txt", hand_in_of(71))};
+    const auto start = [&](app::Marking& marking) {
+        marking.set_assignment(assignment);
+        for (const std::string& path : {paths[0], paths[1], paths[0]})
+            marking.add(app::read_download({path}));
+    };
+    app::Marking undisturbed;
+    start(undisturbed);
+    const std::string expected = table_of(undisturbed);
+    ASSERT_EQ(undisturbed.rows().size(), 71U);
+
+    for (int steps = 0;; ++steps) {
+        app::Marking marking;
+        start(marking);
+        // Marking a row is not interrupted, so those steps are not counted.
+        for (int done = 0; done < steps && marking.is_busy();) {
+            const std::size_t marked = marking.marked_count();
+            marking.step();
+            if (marking.marked_count() == marked) ++done;
+        }
+        if (!marking.is_busy()) break;
+        marking.clear();
+        marking.undo_clear();
+        ASSERT_EQ(table_of(marking), expected) << steps;
+    }
+}
+
+TEST_F(LargeClass, a_form_is_opened_in_the_background_and_finds_its_assignment) {
+    Interface ui;
+    ui.apply(app::OpenFile{teacher_copy()});
+    ui.apply(app::OpenFile{stored_file("practice/assignment.json")});
+    ui.program().apply(app::OpenDropped{{written("form.csv", form_of(400))}});
+    wait_for_peek(ui);
+    EXPECT_FALSE(ui.overlays().notice);
+    EXPECT_THAT(totals_of(ui), testing::AllOf(testing::SizeIs(400), testing::Each(0)));
+}
+
+TEST_F(LargeClass, a_hand_in_at_the_end_of_a_long_document_lets_its_student_continue) {
+    app::ZipWriter document;
+    document.add("word/document.xml", "<w:t>" + std::string(600'000, ' ') + hand_in_of(7) + "</w:t>");
+    Interface ui;
+    ui.program().apply(app::OpenFile{written("essay.docx", document.finish())});
+    wait_for_peek(ui);
+    const auto& screen = screen_as<app::MarksScreen>(ui);
+    ASSERT_EQ(screen.marking().received().size(), 1U);
+    open_as_file(ui, "students.json", app::student_copy(assignment));
+    EXPECT_NE(dynamic_cast<const app::AssignmentScreen*>(&ui.program().screen()), nullptr);
+    EXPECT_FALSE(ui.overlays().notice && ui.overlays().notice->is_error);
+}
+
+TEST_F(LargeClass, a_long_file_without_hand_ins_still_opens_as_a_run) {
+    Interface ui;
+    const std::string path = written("run.json", R"({"raftarium": 1,)" + std::string(600'000, '\n') + R"("nodes": 3})");
+    ui.program().apply(app::OpenFile{path});
+    wait_for_peek(ui);
+    EXPECT_EQ(ui.world().node_count(), 3);
+}
+
+} // namespace
+} // namespace app_tests::practice_helpers
