@@ -49,6 +49,20 @@ def a_workbook_is_read_and_the_encoding_of_a_form_is_chosen_by_its_names(page):
 
 
 @test(link="#place=teach&lang=en")
+def a_file_is_not_replaced_by_one_of_its_name_while_it_is_being_read(page):
+    first, second = (STORED / "hand-ins" / "class.txt").read_text().split()[:2]
+    page.ask("""for (const text of arguments) {
+        const dataTransfer = new DataTransfer();
+        dataTransfer.items.add(new File([" ".repeat(3e6), text], "answers.txt"));
+        dispatchEvent(new DragEvent("drop", { dataTransfer }));
+    }""", first, second)
+    page.until(lambda: "Mark" in page.browser.title and page.ask("return !call('is_working', page)"), "both are read")
+    drop(page, {"assignment.json": (STORED / "assignment.json").read_bytes()})
+    page.tells("Student 1: 8.")
+    page.tells("Student 2: 8.")
+
+
+@test(link="#place=teach&lang=en")
 def the_browser_asks_before_it_leaves_a_page_with_hand_ins(page):
     may_leave = "return dispatchEvent(new Event('beforeunload', { cancelable: true }))"
     assert page.ask(may_leave)

@@ -91,6 +91,11 @@ EMSCRIPTEN_KEEPALIVE bool raftarium_is_lecturing(Page* page) {
     return page->program().is_lecturing();
 }
 
+// Returns whether a long job is running, which may still have to read a file of the user.
+EMSCRIPTEN_KEEPALIVE bool raftarium_is_working(Page* page) {
+    return page->program().is_working();
+}
+
 // Returns whether the screen should stay awake.
 EMSCRIPTEN_KEEPALIVE bool raftarium_is_presenting(Page* page) {
     return page->program().settings().presenting;

@@ -136,8 +136,14 @@ let drop_count = 0;
 // Passes a file of the user to the program. Returns its path there, or "" if the browser cannot read it.
 async function upload(file, folder = "/tmp") {
   try {
-    const path = folder + "/" + file.name.replaceAll("/", "_");
-    raftarium.FS.writeFile(path, new Uint8Array(await file.arrayBuffer()));
+    const { FS } = raftarium, name = file.name.replaceAll("/", "_"), bytes = new Uint8Array(await file.arrayBuffer());
+    // The program may not have finished with an earlier file of this name. An open file outlives being unlinked.
+    if (FS.analyzePath(folder + "/" + name).exists) {
+      if (call("is_working", page)) FS.mkdirTree(folder = "/tmp/dropped" + ++drop_count);
+      else FS.unlink(folder + "/" + name);
+    }
+    const path = folder + "/" + name;
+    FS.writeFile(path, bytes);
     return path;
   } catch {
     send_event("not_read", file.name);
