@@ -182,8 +182,7 @@ std::string subject_of_header(std::string_view header) {
 
 // The whole subject must match, or "Partner's email" and "Team name" would name the author.
 ColumnKind column_kind(std::string_view header) {
-    if (header.size() > kMaxHeaderBytes) return ColumnKind::Other;
-    const std::string subject = subject_of_header(header);
+    const std::string subject = subject_of_header(header.substr(0, kMaxHeaderBytes));
     const auto is_one_of = [&](std::string_view words) {
         return std::ranges::count(file::split_at(words, ' '), subject) > 0;
     };

@@ -672,7 +672,11 @@ Resumable<Download> peek(std::vector<std::string> paths) {
     DownloadReader reader;
     std::vector<HandInRow>& rows = reader.download().rows;
     Resumable<> reading = reader.read_paths(paths);
-    while (!reading.step() && reader.opened_count() < kMaxFiles && std::ranges::count_if(rows, is_hand_in) < 2)
+    const auto has_enough = [&] {
+        return reader.opened_count() >= kMaxFiles ||
+               std::cmp_greater_equal(std::ranges::count_if(rows, &HandInRow::has_hand_in), kPeekedHandIns);
+    };
+    while (!reading.step() && !has_enough())
         co_await kStepEffort;
     std::erase_if(rows, std::not_fn(is_hand_in));
     co_return std::move(reader.download());

@@ -39,8 +39,11 @@ Resumable<Download> read_again(LegacyTable table, const LegacyEncoding& encoding
 // `file_name` is what the table of marks shows as their file.
 Resumable<Download> read_pasted_hand_ins(std::string text, std::string file_name);
 
-// Takes a look at what the paths hold. It reads until it has at least two hand-ins, whole or damaged, and keeps only
-// their rows. It gives up after a few hundred files, and does not read pipes.
+// How many whole hand-ins show which assignment a download is for, even if some students have sent the wrong one.
+inline constexpr std::size_t kPeekedHandIns = 9;
+
+// Takes a look at what the paths hold. It reads until it has at least kPeekedHandIns, and keeps only the rows of
+// hand-ins, whole or damaged. It gives up after a few hundred files, and does not read pipes.
 Resumable<Download> peek(std::vector<std::string> paths);
 
 } // namespace app

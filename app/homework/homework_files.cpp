@@ -8,10 +8,11 @@
 namespace app {
 namespace {
 
+constexpr std::size_t kMaxLessonBytes = std::size_t{1} << 20U;
+
 bool is_lesson_file(const std::string& path) {
-    constexpr std::size_t kMaxBytes = std::size_t{1} << 20U;
     const auto status = os::status_of(path);
-    if (!status || status->kind != os::FileStatus::Kind::Regular || status->size > kMaxBytes) return false;
+    if (!status || status->kind != os::FileStatus::Kind::Regular || status->size > kMaxLessonBytes) return false;
     const auto text = read_text_file(path);
     return std::holds_alternative<std::string>(text) && lesson::is_lesson(std::get<std::string>(text));
 }
@@ -24,12 +25,35 @@ bool is_page_with_lesson(const std::string& path) {
     return page && lesson::is_lesson(page->text);
 }
 
-std::vector<std::string> fingerprints_in(const Download& found) {
-    std::vector<std::string> fingerprints;
-    for (const HandInRow& row : found.rows) {
-        if (row.has_hand_in() && !row.hand_in.fingerprint.empty()) fingerprints.push_back(row.hand_in.fingerprint);
+Resumable<SortedPaths> find_assignment_among(std::span<const std::string> paths) {
+    SortedPaths sorted;
+    for (const std::string& path : paths) {
+        // Among several files, a page is more likely what a student has handed in by mistake.
+        if (!sorted.assignment && (paths.size() == 1 ? is_one_assignment(paths) : is_lesson_file(path))) {
+            sorted.assignment = path;
+        } else {
+            sorted.others.push_back(path);
+        }
+        const std::uint64_t size = os::status_of(path).value_or(os::FileStatus{}).size;
+        co_await Effort{kRowEffort.amount + static_cast<std::size_t>(size > kMaxLessonBytes ? 0 : size / 8)};
     }
-    return fingerprints;
+    co_return sorted;
+}
+
+std::vector<std::string> fingerprints_in(const Download& found) {
+    std::vector<std::string> first;
+    for (const HandInRow& row : found.rows) {
+        if (row.has_hand_in() && first.size() < kPeekedHandIns) first.push_back(row.hand_in.fingerprint);
+    }
+    std::erase(first, "");
+    std::ptrdiff_t highest_count = 0;
+    for (const std::string& fingerprint : first)
+        highest_count = std::max(highest_count, std::ranges::count(first, fingerprint));
+    std::vector<std::string> commonest;
+    std::ranges::copy_if(first, std::back_inserter(commonest), [&](const std::string& fingerprint) {
+        return std::ranges::count(first, fingerprint) == highest_count;
+    });
+    return commonest;
 }
 
 // Returns the hand-in if it is the only thing that was found, and may be the user's own.
@@ -50,9 +74,8 @@ std::optional<Action> hand_ins_in_files(std::span<const std::string> paths) {
 }
 
 std::optional<Action> hand_ins_in_text(std::string_view text) {
-    constexpr std::size_t kMaxHandIns = 2; // enough to tell whether there is only one
     Download found;
-    for (std::optional<HandIn>& hand_in : read_hand_ins(text, kMaxHandIns).finish())
+    for (std::optional<HandIn>& hand_in : read_hand_ins(text, kPeekedHandIns).finish())
         found.rows.push_back({.hand_in = std::move(hand_in).value_or(HandIn{})});
     if (found.rows.empty()) return std::nullopt;
     return OpenHandIns{{}, {}, std::string(text), fingerprints_in(found), lone_hand_in(found)};
@@ -67,25 +90,15 @@ std::optional<Action> assignment_in_lesson(const Workspace& workspace, const les
     return OpenAssignment{{}, std::get<Assignment>(std::move(assignment)), path};
 }
 
-SortedPaths find_assignment_among(std::span<const std::string> paths) {
-    // Among several files, a page is more likely what a student has handed in by mistake.
-    if (paths.size() == 1 && is_page_with_lesson(paths.front())) return {paths.front(), {}};
-    SortedPaths sorted;
-    for (const std::string& path : paths) {
-        if (!sorted.assignment && is_lesson_file(path)) {
-            sorted.assignment = path;
-        } else {
-            sorted.others.push_back(path);
-        }
-    }
-    return sorted;
+bool is_one_assignment(std::span<const std::string> paths) {
+    return paths.size() == 1 && (is_page_with_lesson(paths.front()) || is_lesson_file(paths.front()));
 }
 
 Resumable<std::optional<OpenHandIns>> peek_at_hand_ins(std::vector<std::string> paths, bool are_for_marking) {
-    SortedPaths sorted = find_assignment_among(paths);
-    const Download found = co_await peek(std::move(sorted.others));
+    SortedPaths sorted = co_await find_assignment_among(paths);
+    const Download found = co_await peek(sorted.others);
     if (found.rows.empty() && !found.gradebook && !are_for_marking) co_return std::nullopt;
-    OpenHandIns open{{}, std::move(paths), "", fingerprints_in(found), lone_hand_in(found)};
+    OpenHandIns open{{}, std::move(sorted), "", fingerprints_in(found), lone_hand_in(found)};
     co_return open;
 }
 

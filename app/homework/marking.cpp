@@ -196,7 +196,14 @@ const LegacyTable* Marking::find_undecoded_table() const {
 }
 
 void Marking::choose_encoding(std::uint64_t table, const LegacyEncoding& encoding) {
-    add(read_again(received_.legacy_tables.at(table), encoding));
+    add(read_table_again(table, encoding));
+}
+
+// The table is looked up when its turn has come, because an earlier reading may replace it.
+Resumable<Download> Marking::read_table_again(std::uint64_t table, const LegacyEncoding& encoding) const {
+    Download download;
+    if (legacy_tables().contains(table)) download = co_await read_again(legacy_tables().at(table), encoding);
+    co_return download;
 }
 
 // It changes nothing before its last step, so it may be cancelled.
@@ -252,7 +259,7 @@ Resumable<> Marking::merge_first_download() {
     co_await merge(download);
     readings_.pop_front();
     for (const auto& [key, encoding] : chosen)
-        readings_.push_front(read_again(legacy_tables().at(key), *encoding));
+        readings_.push_front(read_table_again(key, *encoding));
 }
 
 Resumable<> Marking::free_discarded() {

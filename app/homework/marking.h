@@ -56,6 +56,11 @@ class Marking {
     bool is_busy() const {
         return work_ || !discarded_.empty() || !readings_.empty() || (assignment_ && !is_compared_);
     }
+    bool is_reading() const { return !readings_.empty(); }
+    // Returns whether all hand-ins are read and marked, but the results are not ready yet.
+    bool is_only_comparing() const {
+        return assignment_ && !is_compared_ && readings_.empty() && marked_count_ == received_.rows.size();
+    }
     // Reads a part of a download, marks one hand-in, or finally does a part of comparing all.
     void step();
     std::size_t marked_count() const { return marked_count_; }
@@ -101,6 +106,7 @@ class Marking {
 
     void invalidate();
     Resumable<std::set<std::uint64_t>> tables_replaced_by(const Download& download) const;
+    Resumable<Download> read_table_again(std::uint64_t table, const LegacyEncoding& encoding) const;
     Resumable<> merge(Download& download);
     Resumable<> merge_first_download();
     Resumable<> free_discarded();

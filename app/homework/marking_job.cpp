@@ -9,9 +9,8 @@
 
 namespace app {
 
-void work_for_one_frame(const std::function<bool()>& step) {
-    constexpr std::chrono::milliseconds kWorkTimePerFrame{10};
-    const auto deadline = std::chrono::steady_clock::now() + kWorkTimePerFrame;
+void work_for_one_frame(bool is_first, const std::function<bool()>& step) {
+    const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(is_first ? 30 : 10);
     while (!step() && std::chrono::steady_clock::now() < deadline) {
     }
 }
@@ -68,6 +67,7 @@ void MarkingJob::start_file(MarksFile::Kind kind, const Language& language) {
 }
 
 float MarkingJob::progress() const {
+    if (marking_.is_reading()) return 0; // it is not known yet how much there is
     const std::size_t done = writing_ ? feedback_count_ : marking_.marked_count();
     const std::size_t total = writing_ ? marking_.results().students.size() : marking_.received().size();
     // More follows at the end: comparing the hand-ins, or finishing the archive.
@@ -75,7 +75,7 @@ float MarkingJob::progress() const {
 }
 
 void MarkingJob::tick() {
-    work_for_one_frame([this] {
+    work_for_one_frame(!was_busy_, [this] {
         if (marking_.is_busy()) {
             marking_.step();
         } else if (writing_ && writing_->step()) {
@@ -83,6 +83,7 @@ void MarkingJob::tick() {
         }
         return !is_busy();
     });
+    was_busy_ = is_busy();
 }
 
 } // namespace app

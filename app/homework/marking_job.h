@@ -8,8 +8,9 @@
 
 namespace app {
 
-// Calls `step` until it returns true, or the frame has no more time for work.
-void work_for_one_frame(const std::function<bool()>& step);
+// Calls `step` until it returns true, or the frame has no more time for work. The first frame of a job gets more time,
+// so that a short one needs no progress bar.
+void work_for_one_frame(bool is_first, const std::function<bool()>& step);
 
 struct MarksFile {
     enum class Kind : std::uint8_t {
@@ -58,6 +59,7 @@ class MarkingJob {
     std::optional<Resumable<>> writing_;
     std::size_t feedback_count_ = 0; // the pages that are written so far
     std::optional<MarksFile> finished_file_;
+    bool was_busy_ = false; // at the end of the last tick()
 };
 
 } // namespace app

@@ -30,14 +30,21 @@ std::size_t likely_end_of_piece(std::string_view xml) {
     return 2 * kXmlPieceBytes;
 }
 
-// Returns the end of the markup that `cut` has split, given the error that this has caused.
-std::size_t end_of_markup(std::string_view xml, std::size_t cut, pugi::xml_parse_status error) {
+// Returns a cut outside the markup that `cut` has split, given the error that this has caused.
+std::size_t better_end_of_piece(std::string_view xml, std::size_t cut, pugi::xml_parse_status error) {
     std::string_view closing;
     if (error == pugi::status_bad_comment) closing = "-->";
     if (error == pugi::status_bad_cdata) closing = "]]>";
     if (error == pugi::status_bad_pi) closing = "?>";
-    const std::size_t at = closing.empty() ? xml.find('<', cut + 1) : xml.find(closing, cut + 1 - closing.size());
-    return at == std::string_view::npos ? xml.size() : at + closing.size();
+    if (!closing.empty()) {
+        const std::size_t at = xml.find(closing, cut + 1 - closing.size());
+        return at == std::string_view::npos ? xml.size() : at + closing.size();
+    }
+    // A tag has no second '<'. It goes to the next piece, unless it is all of this one.
+    const std::size_t tag = xml.rfind('<', cut - 1);
+    if (tag != 0 && tag != std::string_view::npos) return tag;
+    if (error == pugi::status_end_element_mismatch) return cut; // the cut is not to blame
+    return std::min(xml.size(), xml.find('<', cut + 1));
 }
 
 class XmlPiece {
@@ -111,8 +118,8 @@ Resumable<XmlOutcome> walk_xml(std::string xml, XmlVisitor& visitor) {
         std::size_t size = likely_end_of_piece(rest);
         bool is_well_formed = piece.parse(open, rest.substr(0, size), size == rest.size());
         if (!is_well_formed && size < rest.size()) {
-            const std::size_t cut = std::exchange(size, end_of_markup(rest, size, piece.status()));
-            if (size - cut > kMaxXmlMarkupBytes) co_return XmlOutcome::TooLarge;
+            const std::size_t cut = std::exchange(size, better_end_of_piece(rest, size, piece.status()));
+            if (size > cut + kMaxXmlMarkupBytes) co_return XmlOutcome::TooLarge;
             is_well_formed = piece.parse(open, rest.substr(0, size), size == rest.size());
         }
         co_await Effort{size};

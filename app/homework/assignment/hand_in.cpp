@@ -223,13 +223,13 @@ Resumable<HandInsSize> measure_hand_ins(std::string_view text) {
     co_return size;
 }
 
-Resumable<std::vector<std::optional<HandIn>>> read_hand_ins(std::string_view text, std::size_t max_count) {
+Resumable<std::vector<std::optional<HandIn>>> read_hand_ins(std::string_view text, std::size_t max_whole) {
     std::string clean;
     const std::vector<std::string_view> payloads = co_await payloads_in(text, clean);
     std::vector<std::optional<HandIn>> hand_ins;
     for (const std::string_view payload : payloads) {
-        if (hand_ins.size() == max_count) break;
         hand_ins.push_back(read_payload(payload));
+        if (hand_ins.back() && --max_whole == 0) break;
         co_await Effort{kRowEffort.amount + payload.size()};
     }
     co_return hand_ins;

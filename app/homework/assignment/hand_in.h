@@ -34,7 +34,7 @@ struct HandInsSize {
 Resumable<HandInsSize> measure_hand_ins(std::string_view text);
 
 // Finds all lines of write_hand_in in any text, even if mail, a word processor or a web page has wrapped, quoted or
-// escaped them. A damaged one is nullopt.
-Resumable<std::vector<std::optional<HandIn>>> read_hand_ins(std::string_view text, std::size_t max_count = SIZE_MAX);
+// escaped them. A damaged one is nullopt. It stops after `max_whole` that are not.
+Resumable<std::vector<std::optional<HandIn>>> read_hand_ins(std::string_view text, std::size_t max_whole = SIZE_MAX);
 
 } // namespace app

@@ -15,28 +15,35 @@ struct ContinuePeek : ScreenAction {
     std::shared_ptr<Resumable<std::optional<OpenHandIns>>> peek;
 };
 
+// Files open in the order in which they came, so a quick peek waits for a slow one.
+struct PendingPeeks {
+    std::deque<ContinuePeek> queue;
+};
+
+constexpr std::string_view kReadingNotice = "marks.reading";
+
 class PeekService : public Service {
   public:
-    explicit PeekService(const Workspace& workspace) : workspace_(workspace) {}
+    explicit PeekService(const Workspace& workspace)
+        : workspace_(workspace), peeks_(workspace.shared.emplace<PendingPeeks>().queue) {}
 
     bool apply(const Style& /*style*/, const Action& action, Actions& consequences) override {
+        if (action.is<DismissNotice>() && is_notice_shown()) peeks_.clear();
         const auto* peek = action.get_if<ContinuePeek>();
         if (peek == nullptr) return false;
         peeks_.push_back(*peek);
-        consequences = {ShowDialog{Dialog::None}, reading_notice()};
+        consequences = {ShowDialog{Dialog::None}, ShowNotice{reading_notice()}};
         return true;
     }
 
     Actions tick(const Style& /*style*/, double /*seconds*/) override {
         if (peeks_.empty()) return {};
         const ContinuePeek first = peeks_.front();
-        work_for_one_frame([&] { return first.peek->step(); });
-        if (!first.peek->is_done()) return {};
+        work_for_one_frame(/*is_first=*/false, [&] { return first.peek->step(); });
+        if (!first.peek->is_done()) return {ShowNotice{reading_notice(), /*yields=*/true}};
         peeks_.pop_front();
-        Actions actions = first.peek->result() ? Actions{*first.peek->result()} : open_dropped(workspace_, first.paths);
-        actions.insert(actions.begin(), DismissNotice{});
-        if (!peeks_.empty()) actions.emplace_back(reading_notice());
-        return actions;
+        if (is_notice_shown()) workspace_.overlays.notice.reset();
+        return first.peek->result() ? Actions{*first.peek->result()} : open_dropped(workspace_, first.paths);
     }
     bool is_working() const override { return !peeks_.empty(); }
 
@@ -57,21 +64,27 @@ class PeekService : public Service {
     Actions close() override { return {}; }
 
   private:
-    ShowNotice reading_notice() const {
+    bool is_notice_shown() const {
+        return workspace_.overlays.notice && workspace_.overlays.notice->key == kReadingNotice;
+    }
+
+    // Closing it cancels the opening.
+    Notice reading_notice() const {
         const std::string name = std::filesystem::path(peeks_.front().paths.front()).filename().string();
-        return {{.key = "marks.reading", .values = {{"name", name}}, .expires = false}};
+        return {.key = std::string(kReadingNotice), .values = {{"name", name}}, .expires = false};
     }
 
     const Workspace& workspace_;
-    std::deque<ContinuePeek> peeks_;
+    std::deque<ContinuePeek>& peeks_;
 };
 
 } // namespace
 
-std::optional<Action> peek_at_files(std::vector<std::string> paths, bool are_for_marking) {
+std::optional<Action> peek_at_files(const Workspace& workspace, std::vector<std::string> paths, bool are_for_marking) {
     constexpr Effort kEffortAtOnce{8 * kStepEffort.amount};
     auto peek = std::make_shared<Resumable<std::optional<OpenHandIns>>>(peek_at_hand_ins(paths, are_for_marking));
-    if (!peek->step(kEffortAtOnce)) return ContinuePeek{{}, std::move(paths), std::move(peek)};
+    const bool must_wait = !paths.empty() && !workspace.shared.get<PendingPeeks>().queue.empty();
+    if (must_wait || !peek->step(kEffortAtOnce)) return ContinuePeek{{}, std::move(paths), std::move(peek)};
     return peek->result();
 }
 

@@ -134,7 +134,7 @@ Actions resume_own_hand_in(const Workspace& workspace, const Screen* top, const 
 }
 
 Actions route_hand_ins(const Workspace& workspace, const Screen* top, const OpenHandIns& hand_ins) {
-    if (hand_ins.lone_hand_in && !find_assignment_among(hand_ins.paths).assignment) {
+    if (hand_ins.lone_hand_in && !hand_ins.paths.assignment) {
         Actions resuming = resume_own_hand_in(workspace, top, *hand_ins.lone_hand_in);
         if (!resuming.empty()) return resuming;
     }
@@ -142,8 +142,8 @@ Actions route_hand_ins(const Workspace& workspace, const Screen* top, const Open
     return {MarkHandIns{}, hand_ins}; // the screen of the marks takes them
 }
 
-bool open_as_hand_ins(const std::vector<std::string>& paths, Actions& consequences) {
-    std::optional<Action> opening = peek_at_files(paths, /*are_for_marking=*/false);
+bool open_as_hand_ins(const Workspace& workspace, const std::vector<std::string>& paths, Actions& consequences) {
+    std::optional<Action> opening = peek_at_files(workspace, paths, /*are_for_marking=*/false);
     if (opening) consequences = {std::move(*opening)};
     return opening.has_value();
 }
@@ -182,9 +182,9 @@ bool apply_homework_action(const Workspace& workspace, const Screen* top, const 
     } else if (const auto* hand_ins = action.get_if<OpenHandIns>()) {
         consequences = route_hand_ins(workspace, top, *hand_ins);
     } else if (const auto* file = action.get_if<OpenFile>()) {
-        return open_as_hand_ins({file->path}, consequences);
+        return open_as_hand_ins(workspace, {file->path}, consequences);
     } else if (const auto* files = action.get_if<OpenDropped>()) {
-        return open_as_hand_ins(files->paths, consequences);
+        return open_as_hand_ins(workspace, files->paths, consequences);
     } else if (action.is<ReturnToAssignment>()) {
         consequences = {PushScreen{std::make_shared<AssignmentScreen>(workspace, homework.last_shown())}};
     } else if (const auto* unfinished = action.get_if<ContinueHomework>()) {

@@ -37,15 +37,27 @@ void checklist_line(const Style& style, CheckMark mark, std::string_view text) {
     text_wrapped(text, style.theme.text);
 }
 
-void draw_hand_ins_input(const Style& style, const Marking& marking) {
+MarksCounts counts_of(const Marking& marking) {
+    const Marking::Results& results = marking.results();
     // The table leaves out second copies, such as the online texts that the worksheet repeats.
-    const auto count =
-        std::ranges::count_if(marking.rows().empty() ? marking.received() : marking.rows(), &HandInRow::has_hand_in);
-    if (count > 0) {
-        checklist_line(style, CheckMark::Done, style.catalog.fill("marks.files", {{"count", std::to_string(count)}}));
-        if (marking.results().is_anonymous) checklist_line(style, CheckMark::Done, style.text("marks.anonymous"));
+    const auto hand_ins =
+        std::ranges::count_if(results.rows.empty() ? marking.received() : results.rows, &HandInRow::has_hand_in);
+    return {.has_rows = !results.rows.empty(),
+            .is_anonymous = results.is_anonymous,
+            .hand_ins = static_cast<std::size_t>(hand_ins),
+            .graded = results.grades.size(),
+            .undecided = results.undecided_count,
+            .differing = results.differing_grades.size()};
+}
+
+void draw_hand_ins_input(const Style& style, const Marking& marking, const MarksCounts& counts) {
+    if (counts.hand_ins > 0) {
+        checklist_line(style, CheckMark::Done,
+                       style.catalog.fill("marks.files", {{"count", std::to_string(counts.hand_ins)}}));
+        if (counts.is_anonymous) checklist_line(style, CheckMark::Done, style.text("marks.anonymous"));
     } else {
-        checklist_line(style, CheckMark::Open, style.text("marks.needs_files"));
+        checklist_line(style, CheckMark::Open,
+                       style.text(marking.is_reading() ? "marks.searching" : "marks.needs_files"));
     }
 }
 
@@ -67,9 +79,8 @@ void draw_column_choice(const PageContext& context, const Marking& marking) {
     end_combo();
 }
 
-void draw_differing_grades(const PageContext& context, const Marking& marking) {
+void draw_differing_grades(const PageContext& context, const Marking& marking, std::size_t count) {
     const Style& style = context.style;
-    const std::size_t count = marking.results().differing_grades.size();
     if (count == 0) return;
     bool replaces = marking.replaces_grades();
     tinted_box(style, style.theme.candidate, [&] {
@@ -93,7 +104,7 @@ void draw_moodle_steps(const PageContext& context) {
     });
 }
 
-void draw_gradebook_input(const PageContext& context, const Marking& marking) {
+void draw_gradebook_input(const PageContext& context, const Marking& marking, const MarksCounts& counts) {
     const Style& style = context.style;
     const Gradebook* book = marking.gradebook();
     if (book == nullptr) {
@@ -107,13 +118,13 @@ void draw_gradebook_input(const PageContext& context, const Marking& marking) {
         checklist_line(style, CheckMark::Done,
                        style.catalog.fill(book->is_moodle() ? "marks.moodle" : "marks.canvas",
                                           {{"count", std::to_string(book->students().size())},
-                                           {"part", std::to_string(marking.results().grades.size())}}));
-        if (!marking.rows().empty() && !book->is_moodle()) draw_column_choice(context, marking);
-        if (const std::size_t count = marking.results().undecided_count; count > 0) {
+                                           {"part", std::to_string(counts.graded)}}));
+        if (counts.has_rows && !book->is_moodle()) draw_column_choice(context, marking);
+        if (counts.undecided > 0) {
             checklist_line(style, CheckMark::Open,
-                           style.catalog.fill("marks.undecided", {{"count", std::to_string(count)}}));
+                           style.catalog.fill("marks.undecided", {{"count", std::to_string(counts.undecided)}}));
         }
-        draw_differing_grades(context, marking);
+        draw_differing_grades(context, marking, counts.differing);
     }
 }
 
@@ -202,40 +213,40 @@ bool MarksScreen::handle(const Action& action, Actions& consequences) {
 
 // Returns false if the action opens nothing that belongs on this screen.
 bool MarksScreen::take_files(const Action& action, Actions& consequences) {
-    if (const auto* file = action.get_if<OpenFile>()) return take_opened({file->path}, consequences);
-    if (const auto* files = action.get_if<OpenDropped>()) return take_opened(files->paths, consequences);
+    if (const auto* file = action.get_if<OpenFile>()) return take_paths({file->path}, consequences);
+    if (const auto* files = action.get_if<OpenDropped>()) return take_paths(files->paths, consequences);
     if (const auto* open = action.get_if<OpenAssignment>()) {
         take_assignment(open->assignment, consequences);
         return true;
     }
     const auto* hand_ins = action.get_if<OpenHandIns>();
     if (hand_ins == nullptr) return false;
-    if (hand_ins->paths.empty()) {
+    const auto& [assignment, others] = hand_ins->paths;
+    if (others.empty()) {
         job_.change_marking().add(read_pasted_hand_ins(hand_ins->pasted_text, catalog_text("marks.pasted")));
+    } else if (assignment && marking().assignment() != nullptr) {
+        std::vector paths{*assignment};
+        paths.insert(paths.end(), others.begin(), others.end());
+        take_paths(paths, consequences);
     } else {
-        take_paths(hand_ins->paths, consequences);
+        job_.change_marking().add(read_download(others));
+        if (assignment) consequences.emplace_back(OpenLesson{*assignment, {}});
     }
     job_.lone_hand_in = hand_ins->lone_hand_in;
     return true;
 }
 
-// Without an assignment, the user may be a student who wants to continue, which only a look at the files can tell.
-bool MarksScreen::take_opened(const std::vector<std::string>& paths, Actions& consequences) {
-    if (marking().assignment() != nullptr) return take_paths(paths, consequences);
-    if (find_assignment_among(paths).others.empty()) return false;
-    consequences.push_back(*peek_at_files(paths, /*are_for_marking=*/true));
-    return true;
-}
-
 // Here any file but the assignment counts as a hand-in, so that one without answers gets a row that says so.
 bool MarksScreen::take_paths(const std::vector<std::string>& paths, Actions& consequences) {
-    // A student may hand in a lesson too, which must not replace the teacher's assignment.
-    const bool expects_assignment = marking().assignment() == nullptr || paths.size() == 1;
-    const SortedPaths sorted = expects_assignment ? find_assignment_among(paths) : SortedPaths{.others = paths};
-    if (sorted.others.empty()) return false;
-    job_.lone_hand_in.reset();
-    job_.change_marking().add(read_download(sorted.others));
-    if (sorted.assignment) consequences.emplace_back(OpenLesson{*sorted.assignment, {}});
+    if (paths.empty() || is_one_assignment(paths)) return false;
+    if (marking().assignment() == nullptr) {
+        // The assignment may be among the files, or the user may be a student who wants to continue.
+        consequences.push_back(*peek_at_files(workspace(), paths, /*are_for_marking=*/true));
+    } else {
+        // A student may hand in a lesson too, which must not replace the teacher's assignment.
+        job_.lone_hand_in.reset();
+        job_.change_marking().add(read_download(paths));
+    }
     return true;
 }
 
@@ -265,10 +276,11 @@ void MarksScreen::take_assignment(const Assignment& opened, Actions& consequence
 void MarksScreen::draw_page(const PageContext& context) {
     const Style& style = context.style;
     if (auto file = job_.take_file()) context.actions.emplace_back(offer(std::move(*file)));
+    if (!marking().is_only_comparing() || marking().received().empty()) counts_ = counts_of(marking());
     draw_column(style, "###marks", kPageWidth, [&] {
         draw_assignment_input(context);
-        draw_hand_ins_input(style, marking());
-        draw_gradebook_input(context, marking());
+        draw_hand_ins_input(style, marking(), counts_);
+        draw_gradebook_input(context, marking(), counts_);
         draw_encoding_choices(context, marking());
         draw_buttons(context);
         if (shows_moodle_steps_) draw_moodle_steps(context);

@@ -7,6 +7,16 @@
 
 namespace app {
 
+// These stay on the screen while the marks are compared again, or the control that was just used would vanish.
+struct MarksCounts {
+    bool has_rows = false;
+    bool is_anonymous = false;
+    std::size_t hand_ins = 0;
+    std::size_t graded = 0;
+    std::size_t undecided = 0;
+    std::size_t differing = 0;
+};
+
 class MarksScreen final : public PageScreen, public Animated {
   public:
     // `job` belongs to the workspace's Teaching.
@@ -26,7 +36,6 @@ class MarksScreen final : public PageScreen, public Animated {
     void draw_page(const PageContext& context) override;
     bool handle(const Action& action, Actions& consequences) override;
     bool take_files(const Action& action, Actions& consequences);
-    bool take_opened(const std::vector<std::string>& paths, Actions& consequences);
     bool take_paths(const std::vector<std::string>& paths, Actions& consequences);
     void take_assignment(const Assignment& opened, Actions& consequences);
     OfferTextFile offer(MarksFile file);
@@ -37,6 +46,7 @@ class MarksScreen final : public PageScreen, public Animated {
     Teaching& teaching_;
     MarkingJob& job_;
     MarksTablesState tables_;
+    MarksCounts counts_;
     bool has_offered_moodle_file_ = false; // whether the file that was offered last is for Moodle
     bool shows_moodle_steps_ = false;
 };

@@ -1,6 +1,7 @@
 // A large download is read and compared over many frames, and the teacher can act in between.
 #include <gmock/gmock.h>
 
+#include "app/homework/homework_files.h"
 #include "app/homework/marks_files.h"
 #include "tests/app/homework/homework_helpers.h"
 #include "tests/app/homework/sample_class.h"
@@ -30,7 +31,6 @@ class LargeClass : public testing::Test {
 
     static void wait_for_peek(Interface& ui) {
         ASSERT_TRUE(ui.program().is_working());
-        EXPECT_EQ(ui.overlays().notice.value().key, "marks.reading");
         while (ui.program().is_working())
             ui.run_frames(1);
         ui.run_frames();
@@ -93,6 +93,44 @@ TEST_F(LargeClass, clearing_and_undoing_at_any_step_changes_no_mark) {
         marking.undo_clear();
         ASSERT_EQ(table_of(marking), expected) << steps;
     }
+}
+
+TEST_F(LargeClass, an_encoding_that_is_chosen_late_does_not_bring_back_a_replaced_table) {
+    app::Marking marking;
+    marking.set_assignment(assignment);
+    marking.add(app::read_download({written("old.csv", "Name,Answers\nJos\xE9," + hand_in_of(1))}).finish());
+    marking.add(app::read_download({written("new.csv", "Name,Answers\nJosé," + hand_in_of(1))}));
+    marking.choose_encoding(marking.legacy_tables().begin()->first, app::kLegacyEncodings.front());
+    table_of(marking);
+    ASSERT_EQ(marking.rows().size(), 1U);
+    EXPECT_EQ(marking.rows().front().file, "new.csv");
+}
+
+TEST_F(LargeClass, a_stray_hand_in_does_not_decide_which_assignment_they_are_for) {
+    const std::string text = "raftarium-answers:1:damaged. raftarium-answers:1:too. " +
+                             app::write_hand_in({"Ann", "last week", {}}) + hand_in_of(1) + hand_in_of(2);
+    for (const auto& action :
+         {app::hand_ins_in_text(text), app::hand_ins_in_files(std::array{written("a.txt", text)})}) {
+        EXPECT_THAT(action.value().get_if<app::OpenHandIns>()->fingerprints,
+                    testing::AllOf(testing::Contains(assignment.fingerprint), testing::Each(assignment.fingerprint)));
+    }
+}
+
+TEST_F(LargeClass, files_open_in_the_order_in_which_they_came) {
+    Interface ui;
+    ui.program().apply(app::OpenFile{written("form.csv", form_of(400))});
+    ui.program().apply(app::OpenFile{teacher_copy()});
+    wait_for_peek(ui);
+    EXPECT_THAT(totals_of(ui), testing::SizeIs(400));
+}
+
+TEST_F(LargeClass, closing_the_notice_cancels_the_opening) {
+    Interface ui;
+    ui.program().apply(app::OpenFile{written("form.csv", form_of(400))});
+    EXPECT_EQ(ui.overlays().notice.value().key, "marks.reading");
+    ui.apply(app::DismissNotice{});
+    EXPECT_FALSE(ui.program().is_working());
+    EXPECT_EQ(&ui.program().screen(), &ui.run());
 }
 
 TEST_F(LargeClass, a_form_is_opened_in_the_background_and_finds_its_assignment) {

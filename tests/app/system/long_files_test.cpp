@@ -70,6 +70,9 @@ TEST(LongXml, an_error_is_found_in_any_piece) {
 TEST(LongXml, only_a_single_piece_of_markup_can_be_too_long) {
     const std::string text(app::kMaxXmlMarkupBytes + 3 * kPiece, 'y');
     EXPECT_EQ(document_in("<d>" + text + "</d>").outcome, app::XmlOutcome::Read);
+    const std::string head = "<d>" + std::string(kPiece - 5, 'y'); // the first cut is in the next tag
+    EXPECT_EQ(document_in(head + "<a b='&amp;'/>" + text + "</d>").outcome, app::XmlOutcome::Read);
+    EXPECT_EQ(document_in("<d></e>" + text).outcome, app::XmlOutcome::Malformed);
     EXPECT_EQ(document_in("<d a='" + text + "'></d>").outcome, app::XmlOutcome::TooLarge);
     EXPECT_EQ(document_in("<d><!--" + text + "--></d>").outcome, app::XmlOutcome::TooLarge);
 }
