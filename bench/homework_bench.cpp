@@ -27,7 +27,7 @@ void grade_class(benchmark::State& state) {
             marking.step();
         benchmark::DoNotOptimize(marking.filled_gradebook("en").finish());
         for (std::size_t student = 0; student < marking.results().students.size(); ++student)
-            benchmark::DoNotOptimize(app::feedback_page(marking, student, languages.get("en")));
+            benchmark::DoNotOptimize(app::feedback_page(marking, student, languages.get("en")).finish());
         bench::verify(state, std::ssize(marking.results().grades) == size - size / 10, "a hand-in got no grade");
     }
     std::filesystem::remove_all(folder);

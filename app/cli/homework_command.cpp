@@ -227,7 +227,7 @@ int write_feedback(const std::string& folder, const Marking& marking, const Lang
     ZipWriter archive;
     for (std::size_t student = 0; student < marking.results().students.size(); ++student) {
         show_progress("writing feedback", student, marking.results().students.size());
-        const ExportedText page = feedback_page(marking, student, language);
+        const ExportedText page = feedback_page(marking, student, language).finish();
         const std::string path = folder + '/' + page.file_name;
         if (is_zip) {
             archive.add(page.file_name, page.text);

@@ -62,8 +62,8 @@ std::string reviewed_moves_html(const TaskReview& review) {
     return html + "</ol>\n";
 }
 
-std::string reviewed_task_html(const Assignment& assignment, const HandInRow& row, std::size_t task,
-                               const Language& language) {
+Resumable<std::string> reviewed_task_html(const Assignment& assignment, const HandInRow& row, std::size_t task,
+                                          const Language& language) {
     const Exercise& exercise = assignment.exercises[task];
     const TaskOutcome outcome = row.tasks[task].outcome;
     std::string html = fmt::format("<section>\n<h2>{} <small class=\"{}\">{}</small></h2>\n",
@@ -71,12 +71,12 @@ std::string reviewed_task_html(const Assignment& assignment, const HandInRow& ro
                                    escape_xml(task_result_text(exercise, row.tasks[task], language.catalog)));
     if (const auto* challenge = std::get_if<lesson::Challenge>(&exercise.task.what))
         html += numbered_code_html(*challenge);
-    const TaskReview review = review_task(assignment, row, task, language);
+    const TaskReview review = co_await review_task(assignment, row, task, language);
     for (const std::string& finding : review.findings)
         html += paragraph_html(finding);
     for (const TaskReview::Question& question : review.questions)
         html += reviewed_question_html(question, language.catalog);
-    return html + reviewed_moves_html(review) + "</section>\n";
+    co_return html + reviewed_moves_html(review) + "</section>\n";
 }
 
 // Says what is wrong with a hand-in, after the name of its file.
@@ -105,37 +105,43 @@ std::string feedback_file_name(const HandInRow& row) {
     return fmt::format("{}-{:08x}.html", file_stem(name), hash);
 }
 
-std::string hand_in_html(const Assignment& assignment, const HandInRow& row, const std::string& title,
-                         const Language& language) {
+Resumable<std::string> hand_in_html(const Assignment& assignment, const HandInRow& row, const std::string& title,
+                                    const Language& language) {
     std::string html = "<h1>" + escape_xml(title) + "</h1>\n";
     if (row.status != HandInStatus::Marked) html += hand_in_status_html(row, language.catalog);
     if (const std::optional<int> total = total_points(assignment, row))
         html += paragraph_html("**" + score_text(*total, max_points(assignment), language.catalog) + "**");
     if (row.flags.contains(HandInFlag::GradeKept))
         html += paragraph_html(std::string(language.catalog.get("review.other_grade")));
-    for (std::size_t task = 0; task < row.tasks.size(); ++task)
-        html += reviewed_task_html(assignment, row, task, language);
-    return html;
+    for (std::size_t task = 0; task < row.tasks.size(); ++task) {
+        const std::string section = co_await reviewed_task_html(assignment, row, task, language);
+        html += section;
+        co_await kStepEffort; // it has run the engine
+    }
+    co_return html;
 }
 
 } // namespace
 
-ExportedText feedback_page(const Marking& marking, std::size_t student, const Language& language) {
+Resumable<ExportedText> feedback_page(const Marking& marking, std::size_t student, const Language& language) {
     const Assignment& assignment = *marking.assignment();
     const std::vector<const HandInRow*> rows = marking.rows_of(student);
     const std::string title =
         lesson::strip_markup(localized_text(assignment.title, language.code)) + " · " + row_title(*rows.front());
     std::string body;
     for (const HandInRow* row : rows) {
-        if (row->status != HandInStatus::Duplicate) body += hand_in_html(assignment, *row, title, language);
+        if (row->status == HandInStatus::Duplicate) continue;
+        const std::string html = co_await hand_in_html(assignment, *row, title, language);
+        body += html;
     }
     // A duplicate has no marks of its own, but may come from a namesake who has given the same answers.
     if (body.empty()) {
         HandInRow marked = *rows.front();
-        mark_row(assignment, marked);
-        body = hand_in_html(assignment, marked, title, language);
+        co_await mark_row(assignment, marked);
+        body = co_await hand_in_html(assignment, marked, title, language);
     }
-    return {feedback_file_name(*rows.front()), html_document(language.code, title, kFeedbackCss, body)};
+    ExportedText page{feedback_file_name(*rows.front()), html_document(language.code, title, kFeedbackCss, body)};
+    co_return page;
 }
 
 } // namespace app

@@ -289,6 +289,11 @@ void Marking::undo_clear() {
     readings_.push_front(already_read(std::exchange(received_, std::move(cleared.received))));
 }
 
+Resumable<> Marking::mark_next_row() {
+    co_await mark_row(*assignment_, received_.rows[marked_count_]);
+    ++marked_count_;
+}
+
 void Marking::step() {
     if (work_) {
         if (work_->step()) work_.reset();
@@ -297,7 +302,7 @@ void Marking::step() {
     } else if (!readings_.empty()) {
         if (readings_.front().step()) work_ = merge_first_download();
     } else if (marked_count_ < received_.rows.size()) {
-        mark_row(*assignment_, received_.rows[marked_count_++]);
+        work_ = mark_next_row();
     } else {
         work_ = compare();
     }

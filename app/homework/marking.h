@@ -61,7 +61,7 @@ class Marking {
     bool is_only_comparing() const {
         return assignment_ && !is_compared_ && readings_.empty() && marked_count_ == received_.rows.size();
     }
-    // Reads a part of a download, marks one hand-in, or finally does a part of comparing all.
+    // Does a small part of reading, of marking, or finally of comparing the hand-ins.
     void step();
     std::size_t marked_count() const { return marked_count_; }
     const std::vector<HandInRow>& received() const { return received_.rows; }
@@ -110,6 +110,7 @@ class Marking {
     Resumable<> merge(Download& download);
     Resumable<> merge_first_download();
     Resumable<> free_discarded();
+    Resumable<> mark_next_row();
     Resumable<> identify_students(std::vector<HandInRow>& rows);
     Resumable<> compare();
     Resumable<> compute_grades();
@@ -127,7 +128,7 @@ class Marking {
     HandInChoices choices_;
     std::deque<std::vector<HandInRow>> discarded_; // freeing a large class takes longer than a frame, too
     Results results_;                              // it is outdated or incomplete unless is_compared_
-    // Merging a download, comparing or freeing. Any change cancels it, and it then begins again.
+    // Merging a download, marking a row, comparing or freeing. Any change cancels it, and it then begins again.
     std::optional<Resumable<>> work_;
 };
 

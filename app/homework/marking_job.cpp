@@ -42,9 +42,9 @@ bool MarkingJob::is_unused() const {
 Resumable<std::string> MarkingJob::write_feedback(const Language& language) {
     ZipWriter archive;
     for (; feedback_count_ < marking_.results().students.size(); ++feedback_count_) {
-        const ExportedText page = feedback_page(marking_, feedback_count_, language);
+        const ExportedText page = co_await feedback_page(marking_, feedback_count_, language);
         archive.add(page.file_name, page.text);
-        co_await kStepEffort; // a page replays the student's moves
+        co_await Effort{page.text.size()};
     }
     co_return archive.finish();
 }

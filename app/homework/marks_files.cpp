@@ -51,7 +51,7 @@ Json gradescope_test(const Assignment& assignment, const HandInRow& row, std::si
     return {{"name", numbered_title(assignment, task, language)},
             {"score", points_json(points_of(exercise, row.tasks[task]))},
             {"max_score", exercise.points},
-            {"output", review_text(review_task(assignment, row, task, language), language.catalog)},
+            {"output", review_text(review_task(assignment, row, task, language).finish(), language.catalog)},
             {"visibility", "after_published"}};
 }
 

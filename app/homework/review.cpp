@@ -186,7 +186,8 @@ std::string short_note_text(const HandInRow& row, const Catalog& catalog) {
     return raft::join(parts, " · ");
 }
 
-TaskReview review_task(const Assignment& assignment, const HandInRow& row, std::size_t task, const Language& language) {
+Resumable<TaskReview> review_task(const Assignment& assignment, const HandInRow& row, std::size_t task,
+                                  const Language& language) {
     const Exercise& exercise = assignment.exercises[task];
     const Answer& answer = row.answer_to(exercise);
     const TaskOutcome outcome = row.tasks[task].outcome;
@@ -198,9 +199,10 @@ TaskReview review_task(const Assignment& assignment, const HandInRow& row, std::
     } else if (std::holds_alternative<lesson::Challenge>(exercise.task.what)) {
         review_challenge(exercise, answer, language.with_names(exercise.setup.config.names), review);
     } else {
-        review_questions(quizzes_of(assignment, exercise, row.hand_in.student), answer, language.catalog, review);
+        std::vector<practice::Quiz> quizzes = co_await quizzes_in_steps(assignment, exercise, row.hand_in.student);
+        review_questions(std::move(quizzes), answer, language.catalog, review);
     }
-    return review;
+    co_return review;
 }
 
 std::string review_text(const TaskReview& review, const Catalog& catalog) {

@@ -39,7 +39,8 @@ struct TaskReview {
 };
 
 // Requires a row with points. It runs the engine.
-TaskReview review_task(const Assignment& assignment, const HandInRow& row, std::size_t task, const Language& language);
+Resumable<TaskReview> review_task(const Assignment& assignment, const HandInRow& row, std::size_t task,
+                                  const Language& language);
 
 // As plain text, for Gradescope and for screen readers.
 std::string review_text(const TaskReview& review, const render::Catalog& catalog);

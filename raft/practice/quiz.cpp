@@ -4,6 +4,7 @@
 
 #include "raft/practice/question_cases.h"
 #include "raft/practice/question_generators.h"
+#include "raft/practice/quiz_attempts.h"
 
 namespace practice::inline abi {
 namespace {
@@ -214,22 +215,30 @@ std::vector<Quiz> quizzes_of(const lesson::Decisions& decisions, raft::Node node
     return quizzes;
 }
 
-std::vector<Quiz> generate_quizzes(lesson::QuestionKind kind, std::uint64_t seed) {
+QuizAttempts quiz_attempts(lesson::QuestionKind kind, std::uint64_t seed) {
     Generator generator(seed);
     // Some kinds have two variants. The coin is tossed once, so that retries do not favor either.
     const bool coin = generator.below(2) == 0;
-    Candidate candidate;
-    for (int tries = 0; candidate.quizzes.empty() || (tries < kMaxTries && !candidate.is_hard); ++tries) {
+    return [=, tries = 0]() mutable -> std::optional<std::vector<Quiz>> {
+        Candidate candidate;
         switch (kind) {
             case lesson::QuestionKind::Possible: candidate = possible_question(generator, coin); break;
             case lesson::QuestionKind::Electable: candidate = electable_question(generator); break;
             case lesson::QuestionKind::Safe: candidate = safe_question(generator, coin); break;
             case lesson::QuestionKind::Repair: candidate = repair_question(generator); break;
             case lesson::QuestionKind::Reply: candidate = reply_question(generator, coin); break;
-            case lesson::QuestionKind::Lead: return {quiz_of_case("commit-old-term", seed)};
+            case lesson::QuestionKind::Lead: return std::vector{quiz_of_case("commit-old-term", seed)};
         }
+        ++tries;
+        if (candidate.quizzes.empty() || (tries < kMaxTries && !candidate.is_hard)) return std::nullopt;
+        return std::move(candidate.quizzes);
+    };
+}
+
+std::vector<Quiz> generate_quizzes(lesson::QuestionKind kind, std::uint64_t seed) {
+    for (const QuizAttempts attempt = quiz_attempts(kind, seed);;) {
+        if (auto quizzes = attempt()) return std::move(*quizzes);
     }
-    return std::move(candidate.quizzes);
 }
 
 std::optional<NodeId> holder_of_next_entry(const Logs& logs, const Terms& safe) {

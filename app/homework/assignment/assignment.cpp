@@ -9,6 +9,7 @@
 #include "raft/file/text/typed_text.h"
 #include "raft/practice/attempt.h"
 #include "raft/practice/question_cases.h"
+#include "raft/practice/quiz_attempts.h"
 
 namespace app {
 namespace {
@@ -166,21 +167,32 @@ std::string variant_name(const Assignment& assignment, std::string_view student)
     return assignment.settings.id.empty() ? normalized_student(student) : folded_name(student);
 }
 
-std::vector<practice::Quiz> quizzes_of(const Assignment& assignment, const Exercise& exercise, std::string_view student,
-                                       std::uint32_t restarts) {
+Resumable<std::vector<practice::Quiz>> quizzes_in_steps(const Assignment& assignment, const Exercise& exercise,
+                                                        std::string_view student, std::uint32_t restarts) {
     if (const auto* decisions = std::get_if<lesson::Decisions>(&exercise.task.what)) {
         const practice::Attempt start({}, exercise.setup);
-        return practice::quizzes_of(*decisions, start.world().servers[decisions->node].node);
+        co_return practice::quizzes_of(*decisions, start.world().servers[decisions->node].node);
     }
     const auto* kind = std::get_if<lesson::QuestionKind>(&exercise.task.what);
-    if (kind == nullptr) return {};
+    if (kind == nullptr) co_return std::vector<practice::Quiz>();
     const std::vector<std::string>& cases = exercise.task.cases;
     // Practice does not use the fingerprint as its seed. Adding a shipped challenge changes the fingerprint, and stored
     // answers would then no longer match their questions.
     const bool is_practice_with_cases = !cases.empty() && !assignment.is_homework;
     std::uint64_t seed = is_practice_with_cases ? restarts : hash_of_text(0, assignment.fingerprint);
     seed = hash_of_text(hash_of_text(seed, exercise.id), variant_name(assignment, student));
-    return cases.empty() ? practice::generate_quizzes(*kind, seed) : practice::quizzes_of_cases(cases, seed);
+    if (!cases.empty()) co_return practice::quizzes_of_cases(cases, seed);
+    const practice::QuizAttempts attempt = practice::quiz_attempts(*kind, seed);
+    while (true) {
+        std::optional<std::vector<practice::Quiz>> quizzes = attempt();
+        if (quizzes) co_return std::move(*quizzes);
+        co_await kStepEffort;
+    }
+}
+
+std::vector<practice::Quiz> quizzes_of(const Assignment& assignment, const Exercise& exercise, std::string_view student,
+                                       std::uint32_t restarts) {
+    return quizzes_in_steps(assignment, exercise, student, restarts).finish();
 }
 
 } // namespace app

@@ -7,6 +7,7 @@
 #include <variant>
 #include <vector>
 
+#include "app/system/resumable.h"
 #include "raft/file/text/problem.h"
 #include "raft/lesson/lesson.h"
 #include "raft/practice/quiz.h"
@@ -67,5 +68,7 @@ std::string variant_name(const Assignment& assignment, std::string_view student)
 // challenge. Restarts change only a task with cases, and never in homework.
 std::vector<practice::Quiz> quizzes_of(const Assignment& assignment, const Exercise& exercise, std::string_view student,
                                        std::uint32_t restarts = 0);
+Resumable<std::vector<practice::Quiz>> quizzes_in_steps(const Assignment& assignment, const Exercise& exercise,
+                                                        std::string_view student, std::uint32_t restarts = 0);
 
 } // namespace app

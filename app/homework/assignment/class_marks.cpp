@@ -163,20 +163,23 @@ bool had_exercise(const Assignment& assignment, const HandIn& hand_in, const Exe
     return digests.empty() || std::ranges::count(digests, exercise.digest) > 0;
 }
 
-void mark_row(const Assignment& assignment, HandInRow& row) {
-    if (!row.has_hand_in()) return;
+Resumable<> mark_row(const Assignment& assignment, HandInRow& row) {
+    if (!row.has_hand_in()) co_return;
     row.tasks.clear();
     row.flags.clear();
     if (row.hand_in.fingerprint != assignment.fingerprint) {
         row.status = HandInStatus::Foreign;
         if (may_differ_only_in_title(assignment, row.hand_in)) row.flags.insert(HandInFlag::SameTasks);
-        return;
+        co_return;
     }
     row.status = HandInStatus::Marked;
     for (const Exercise& exercise : assignment.exercises) {
-        row.tasks.push_back(had_exercise(assignment, row.hand_in, exercise)
-                                ? mark_task(assignment, exercise, row.hand_in.student, row.answer_to(exercise))
-                                : TaskMark{TaskOutcome::Changed});
+        TaskMark mark{TaskOutcome::Changed};
+        const Answer& answer = row.answer_to(exercise);
+        if (had_exercise(assignment, row.hand_in, exercise))
+            mark = co_await mark_task(assignment, exercise, row.hand_in.student, answer);
+        row.tasks.push_back(std::move(mark));
+        co_await Effort{answer.size() * kRowEffort.amount};
         if (exercise.points == 0) continue; // such a task does not affect the status
         if (row.tasks.back().outcome == TaskOutcome::Changed) row.status = HandInStatus::TaskChanged;
         if (row.tasks.back().outcome == TaskOutcome::Illegal && row.status == HandInStatus::Marked)

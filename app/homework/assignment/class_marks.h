@@ -99,7 +99,7 @@ Resumable<> add_rows(const HandInRow& origin, std::string_view text, std::vector
 bool had_exercise(const Assignment& assignment, const HandIn& hand_in, const Exercise& exercise);
 
 // Marks the row's hand-in, if it has one, and replaces any earlier marks.
-void mark_row(const Assignment& assignment, HandInRow& row);
+Resumable<> mark_row(const Assignment& assignment, HandInRow& row);
 
 // Returns whether the typed name or number contradicts the account. That is false if there is nothing to compare.
 bool has_other_name(const HandInRow& row);

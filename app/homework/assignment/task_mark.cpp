@@ -82,12 +82,13 @@ TaskMark mark_questions(const std::vector<practice::Quiz>& quizzes, const Answer
 
 } // namespace
 
-TaskMark mark_task(const Assignment& assignment, const Exercise& exercise, std::string_view student,
-                   const Answer& answer) {
-    if (answer.empty()) return {};
+Resumable<TaskMark> mark_task(const Assignment& assignment, const Exercise& exercise, std::string_view student,
+                              const Answer& answer) {
+    if (answer.empty()) co_return TaskMark();
     if (const auto* challenge = std::get_if<lesson::Challenge>(&exercise.task.what))
-        return mark_challenge(exercise, *challenge, answer);
-    return mark_questions(quizzes_of(assignment, exercise, student), answer);
+        co_return mark_challenge(exercise, *challenge, answer);
+    const std::vector<practice::Quiz> quizzes = co_await quizzes_in_steps(assignment, exercise, student);
+    co_return mark_questions(quizzes, answer);
 }
 
 bool is_offered(const practice::Quiz& quiz, const std::string& given) {

@@ -40,8 +40,8 @@ struct TaskMark {
 };
 
 // Replays the answer, or derives the student's questions again. The outcome is never Changed.
-TaskMark mark_task(const Assignment& assignment, const Exercise& exercise, std::string_view student,
-                   const Answer& answer);
+Resumable<TaskMark> mark_task(const Assignment& assignment, const Exercise& exercise, std::string_view student,
+                              const Answer& answer);
 
 // Returns whether the question offers this answer. A hand-in may contain any text.
 bool is_offered(const practice::Quiz& quiz, const std::string& given);

@@ -83,7 +83,7 @@ void ReviewScreen::review_current_task() {
     run_.reset();
     if (!row().tasks.empty()) {
         for (const Language& language : workspace().languages.all())
-            reviews_[language.code] = review_task(assignment(), row(), task_, language);
+            reviews_[language.code] = review_task(assignment(), row(), task_, language).finish();
     }
     if (review() != nullptr && !review()->moves.empty()) {
         const Exercise& exercise = assignment().exercises[task_];
@@ -117,7 +117,7 @@ bool ReviewScreen::handle(const Action& action, Actions& consequences) {
         workspace().shared.get<Teaching>().undo_choice(job_, row_);
         consequences.emplace_back(GoBack{});
     } else if (action.is<SaveStudentFeedback>()) {
-        const ExportedText page = feedback_page(job_.marking(), student_index(), workspace().language());
+        const ExportedText page = feedback_page(job_.marking(), student_index(), workspace().language()).finish();
         consequences.emplace_back(OfferTextFile{page.file_name, page.text});
     } else {
         return false;

@@ -313,7 +313,7 @@ Cost grade_class(const app::Assignment& assignment, int size) {
     const app::Sheet filled = app::read_csv(marking.filled_gradebook("en").finish()).finish();
     std::set<std::size_t> students;
     for (std::size_t i = 0; i < marking.results().students.size(); ++i, count_step()) {
-        const app::ExportedText page = app::feedback_page(marking, i, languages().get("en"));
+        const app::ExportedText page = app::feedback_page(marking, i, languages().get("en")).finish();
         // The student's number follows the first underscore in the file name.
         const std::size_t student = std::stoul(page.file_name.substr(page.file_name.find('_') + 1));
         students.insert(student);

@@ -82,11 +82,9 @@ TEST_F(LargeClass, clearing_and_undoing_at_any_step_changes_no_mark) {
     for (int steps = 0;; ++steps) {
         app::Marking marking;
         start(marking);
-        // Marking a row is not interrupted, so those steps are not counted.
-        for (int done = 0; done < steps && marking.is_busy();) {
-            const std::size_t marked = marking.marked_count();
-            marking.step();
-            if (marking.marked_count() == marked) ++done;
+        // Of the steps that mark rows, only those of the first two are counted.
+        for (int done = 0; done < steps && marking.is_busy(); marking.step()) {
+            if (marking.marked_count() < 2 || marking.marked_count() == marking.received().size()) ++done;
         }
         if (!marking.is_busy()) break;
         marking.clear();

@@ -42,7 +42,7 @@ TEST(Marking, another_apostrophe_is_not_another_name_but_keeps_its_variant) {
 std::map<std::string, std::string> feedback_of(const app::Marking& marking) {
     std::map<std::string, std::string> pages;
     for (std::size_t student = 0; student < marking.results().students.size(); ++student) {
-        app::ExportedText page = app::feedback_page(marking, student, languages().get("en"));
+        app::ExportedText page = app::feedback_page(marking, student, languages().get("en")).finish();
         pages[page.file_name] = std::move(page.text);
     }
     return pages;

@@ -35,7 +35,7 @@ TEST(StudentCopy, gives_a_hand_in_whose_line_the_teachers_copy_marks) {
         work.record(0, player);
         std::vector<app::HandInRow> rows;
         app::add_rows({}, work.hand_in_file("en").text, rows).finish();
-        app::mark_row(original, rows.at(0));
+        app::mark_row(original, rows.at(0)).finish();
         EXPECT_EQ(total_points(original, rows.at(0)), hundredths) << line;
     }
 }

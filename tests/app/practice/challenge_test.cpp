@@ -450,10 +450,10 @@ TEST(Challenges, with_code_take_the_wrong_line_first_and_give_half_a_point_for_i
     for (const std::string& word : answer)
         click_move(ui, word);
     EXPECT_EQ(player_of(ui).rating(), Rating::Solved);
-    EXPECT_EQ(app::mark_task({}, *exercise, "", player_of(ui).answer()).score, 1);
-    EXPECT_EQ(app::mark_task({}, *exercise, "", {answer.front()}).score, 0.5);
+    EXPECT_EQ(app::mark_task({}, *exercise, "", player_of(ui).answer()).finish().score, 1);
+    EXPECT_EQ(app::mark_task({}, *exercise, "", {answer.front()}).finish().score, 0.5);
     answer.front() = "line 1";
-    EXPECT_EQ(app::mark_task({}, *exercise, "", answer).score, 0.5);
+    EXPECT_EQ(app::mark_task({}, *exercise, "", answer).finish().score, 0.5);
     EXPECT_TRUE(ChallengePlayer(*exercise, answer, /*is_homework=*/true, languages()).is_finished())
         << "homework takes any line";
 }
@@ -465,7 +465,7 @@ TEST(Challenges, with_code_accept_every_line_that_repairs_it) {
         SCOPED_TRACE(line);
         const bool repairs = line == 5 || line == 8 || line == 10;
         answer.front() = app::write_line(line);
-        EXPECT_EQ(app::mark_task({}, exercise, "", answer).score, repairs ? 1 : 0.5);
+        EXPECT_EQ(app::mark_task({}, exercise, "", answer).finish().score, repairs ? 1 : 0.5);
         EXPECT_EQ(ChallengePlayer(exercise, answer, /*is_homework=*/false, languages()).rating(),
                   repairs ? Rating::AtPar : Rating::None);
     }

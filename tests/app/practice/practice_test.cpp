@@ -22,9 +22,10 @@ using namespace practice_helpers;
 TEST(ShippedChallenges, are_each_solved_at_par_and_not_by_doing_nothing) {
     for (const app::Exercise& exercise : shipped_challenges().exercises) {
         SCOPED_TRACE(exercise.id);
-        EXPECT_EQ(app::mark_task(shipped_challenges(), exercise, "", {}).score, 0);
+        EXPECT_EQ(app::mark_task(shipped_challenges(), exercise, "", {}).finish().score, 0);
         const app::TaskMark mark =
-            app::mark_task(shipped_challenges(), exercise, "", right_answer(shipped_challenges(), exercise, ""));
+            app::mark_task(shipped_challenges(), exercise, "", right_answer(shipped_challenges(), exercise, ""))
+                .finish();
         EXPECT_EQ(mark.score, 1);
         if (const auto* challenge = std::get_if<lesson::Challenge>(&exercise.task.what)) {
             EXPECT_FALSE(practice::Attempt(*challenge, exercise.setup).is_solved());

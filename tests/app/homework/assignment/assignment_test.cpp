@@ -220,7 +220,7 @@ TEST(Marks, report_a_task_that_has_changed_but_not_a_new_text_or_par) {
         row.hand_in.digests = {given.exercises[0].digest, given.exercises[1].digest};
         row.hand_in = read_hand_ins(write_hand_in(row.hand_in)).finish().at(0).value();
         const auto edited = std::get<Assignment>(assignment_with(replaced(steps, from, to)));
-        mark_row(edited, row);
+        mark_row(edited, row).finish();
         EXPECT_EQ(row.status, total_points(edited, row) ? HandInStatus::Marked : HandInStatus::TaskChanged);
         return total_points(edited, row);
     };
@@ -244,7 +244,7 @@ TEST(Marks, name_the_commonest_error_across_variants_and_leave_different_totals_
     rows[0].hand_in.answers["who"] = {""};
     rows[1].hand_in.answers["who"] = rows[2].hand_in.answers["who"] = {"ABCDE"};
     for (HandInRow& row : rows)
-        mark_row(assignment, row);
+        mark_row(assignment, row).finish();
     const TaskSummary summary = summarize_task(rows, 1).finish();
     EXPECT_EQ(summary.commonest.kind, WrongAnswer::Kind::ExtraNode);
     EXPECT_EQ(summary.commonest_rows, (std::vector<std::size_t>{1, 2}));
@@ -261,7 +261,7 @@ std::vector<HandInRow> marked_rows(const Assignment& assignment,
     for (const auto& [file, text] : files)
         add_rows({.file = file}, text, rows).finish();
     for (HandInRow& row : rows)
-        mark_row(assignment, row);
+        mark_row(assignment, row).finish();
     compare_rows(rows).finish();
     return rows;
 }
@@ -313,7 +313,7 @@ TEST(Marking, accepts_moves_after_a_stale_read_in_a_challenge_that_starts_with_l
     exercise.setup.config.options.mistakes = {raft::Mistake::LeaderReadsLocally};
     Answer answer = practice::solve(practice::Attempt(challenge, exercise.setup)).value().moves;
     answer.emplace_back("timeout A"); // an extra move after the solution
-    EXPECT_EQ(mark_task({}, exercise, "", answer).score, 1);
+    EXPECT_EQ(mark_task({}, exercise, "", answer).finish().score, 1);
 }
 
 } // namespace
