@@ -95,6 +95,18 @@ function(raftarium_library name)
   raftarium_sources(${name} ${LIBRARY_SOURCES})
 endfunction()
 
+# raftarium_allow_coroutines(TARGETS…) lets them compile with the sanitizers. The path is relative for the sake of ccache.
+function(raftarium_allow_coroutines)
+  if(CMAKE_CXX_COMPILER_ID MATCHES Clang AND CMAKE_CXX_FLAGS MATCHES "-fsanitize=[^ ]*undefined")
+    file(RELATIVE_PATH list ${CMAKE_BINARY_DIR} ${PROJECT_SOURCE_DIR}/cmake/coroutine_sources.txt)
+    foreach(target ${ARGN})
+      if(TARGET ${target})
+        target_compile_options(${target} PRIVATE -fsanitize-ignorelist=${list})
+      endif()
+    endforeach()
+  endif()
+endfunction()
+
 include(cmake/find_system_package.cmake)
 include(cmake/optimisation.cmake)
 include(cmake/sources.cmake)

@@ -59,6 +59,7 @@ raftarium_library(app_ui SOURCES ${ui} LINKS app_model render_paint)
 raftarium_unity_group(framework system framework) # so that an edit of a feature compiles none of them
 raftarium_unity_group(play play)
 raftarium_keep_small(app_model app_ui)
+raftarium_allow_coroutines(app_model app_model_fast)
 target_compile_definitions(app_model PUBLIC RAFTARIUM_VERSION="${PROJECT_VERSION}")
 
 if(EMSCRIPTEN)

@@ -65,6 +65,7 @@ if(SD_BUS_INCLUDE)
   set(desktop_stand_in systemd)
 endif()
 raftarium_tests(app picture_checks heap_size app_platform app_cli ${desktop_stand_in})
+raftarium_allow_coroutines(app_test_objects)
 raftarium_unity_group(play app/play)
 raftarium_unity_group(statements app/statements)
 add_dependencies(app_tests raftarium) # which one of them starts
