@@ -4,8 +4,9 @@
 #include <functional>
 #include <memory>
 
+#include "app/homework/download_item.h"
 #include "app/homework/gradescope.h"
-#include "app/homework/reading_budget.h"
+#include "app/homework/hand_in_search.h"
 #include "app/system/file_system.h"
 #include "app/system/office_xml.h"
 #include "app/system/text_hash.h"
@@ -32,21 +33,11 @@ bool is_large_binary(std::string_view bytes) {
            (bytes.starts_with("%PDF") || bytes.substr(0, kLarge).find(std::string(3, '\0')) != std::string_view::npos);
 }
 
-const ZipReader::Entry* find_entry(const ZipReader& archive, std::string_view name) {
-    const auto found = std::ranges::find(archive.entries(), name, &ZipReader::Entry::name);
-    return found == archive.entries().end() ? nullptr : &*found;
-}
-
 // Returns nullptr unless the archive is a file of OpenDocument or Word.
 const ZipReader::Entry* document_body(const ZipReader& archive) {
-    if (find_entry(archive, "mimetype") != nullptr) return find_entry(archive, "content.xml");
-    const ZipReader::Entry* body = find_entry(archive, "word/document.xml");
-    return body != nullptr ? body : find_entry(archive, "word/document2.xml"); // Word for the web
-}
-
-Resumable<ReadingCost> cost_of_hand_ins(std::string_view text) {
-    const HandInsSize size = co_await measure_hand_ins(text);
-    co_return ReadingCost{.rows = size.count, .hand_in_bytes = size.bytes};
+    if (archive.find("mimetype") != nullptr) return archive.find("content.xml");
+    const ZipReader::Entry* body = archive.find("word/document.xml");
+    return body != nullptr ? body : archive.find("word/document2.xml"); // Word for the web
 }
 
 ReadingCost cost_of_archive(const ZipReader& archive, std::string_view path) {
@@ -61,106 +52,6 @@ ReadingCost cost_of_archive(const ZipReader& archive, std::string_view path) {
 std::size_t max_sheet_size(const ReadingBudget& budget) {
     return static_cast<std::size_t>(budget.available().table_bytes);
 }
-
-// Joins the cells with dots. A dot ends a hand-in, so no hand-in runs on into the next cell.
-std::string record_text(const Sheet::Record& record) {
-    std::string text;
-    for (const std::string& cell : record.cells)
-        text.append(cell) += '.';
-    return text;
-}
-
-Resumable<std::uint64_t> hash_of_long_text(std::uint64_t hash, std::string_view text) {
-    for (std::size_t begin = 0; begin < text.size(); begin += kStepEffort.amount) {
-        const std::string_view part = text.substr(begin, kStepEffort.amount);
-        hash = hash_of_text(hash, part);
-        co_await Effort{part.size()};
-    }
-    co_return hash;
-}
-
-// Returns 0 for a text that holds too much to be read.
-Resumable<std::size_t> count_whole_hand_ins(std::string_view text) {
-    const ReadingCost cost = co_await cost_of_hand_ins(text);
-    if (cost.rows == 0 || !cost.is_within(kFileReadingLimits)) co_return 0;
-    std::vector<std::optional<HandIn>> hand_ins = co_await read_hand_ins(text);
-    const auto damaged = static_cast<std::size_t>(std::ranges::count(hand_ins, std::optional<HandIn>()));
-    const std::size_t whole = hand_ins.size() - damaged;
-    co_await dispose_of(hand_ins);
-    co_return whole;
-}
-
-Resumable<std::size_t> count_whole_hand_ins(const Sheet::Record& record) {
-    const std::string text = record_text(record);
-    co_await record.effort();
-    co_return co_await count_whole_hand_ins(text);
-}
-
-Resumable<bool> has_hand_in(const Sheet::Record& record) {
-    const std::string text = record_text(record);
-    co_await record.effort();
-    co_return co_await contains_hand_in(text);
-}
-
-// Returns whether splitting the text into this sheet has broken a hand-in that is wrapped over several lines.
-Resumable<bool> breaks_hand_ins(const Sheet& sheet, std::string_view text) {
-    const ReadingCost cost = co_await cost_of_hand_ins(text);
-    if (cost.rows == 0 || !cost.is_within(kFileReadingLimits)) co_return false;
-    std::size_t in_records = 0;
-    for (const Sheet::Record& record : sheet.records) {
-        const std::size_t count = co_await count_whole_hand_ins(record);
-        in_records += count;
-    }
-    if (in_records >= cost.rows) co_return false; // so the text need not be decoded
-    const std::size_t in_text = co_await count_whole_hand_ins(text);
-    co_return in_records < in_text;
-}
-
-struct FormLayout {
-    std::vector<ColumnKind> columns; // empty if no header was recognized
-    std::size_t first_response = 0;  // an index into the records
-};
-
-// The header may be anywhere before the first whole hand-in: a title may stand above it, and it may itself quote the
-// marker with which hand-ins begin.
-Resumable<FormLayout> form_layout_of(const Sheet& sheet) {
-    constexpr std::size_t kMaxSearchedCells = 20'000;
-    FormLayout layout;
-    std::size_t searched_cells = 0;
-    for (std::size_t i = 0; i < sheet.records.size(); ++i) {
-        searched_cells += sheet.records[i].cells.size();
-        if (searched_cells > kMaxSearchedCells) break;
-        const std::size_t hand_ins = co_await count_whole_hand_ins(sheet.records[i]);
-        if (hand_ins > 0) break;
-        layout = {.columns = column_kinds(sheet.records[i]), .first_response = i + 1};
-        if (!layout.columns.empty()) co_return layout;
-    }
-    const bool is_first_a_response = co_await has_hand_in(sheet.records.front());
-    layout.first_response = is_first_a_response ? 0 : 1;
-    co_return layout;
-}
-
-// A file or folder that is to be read.
-struct DownloadItem {
-    std::string file; // as in HandInRow
-    std::string path;
-    int depth = 0;
-    bool is_in_archive = false;
-    std::shared_ptr<ReadingBudget> budget = {};
-    bool is_of_one_student = false; // its path says so
-    std::uint32_t upload_time = 0;  // as in HandInRow
-
-    DownloadItem child(const std::string& name) const {
-        DownloadItem item = *this;
-        item.file += '/' + name;
-        item.path += '/' + name;
-        ++item.depth;
-        return item;
-    }
-    HandInRow row(HandInStatus status = HandInStatus::NoAnswers) const {
-        return {.file = file, .path = path, .status = status, .upload_time = upload_time};
-    }
-};
 
 // A function that takes an item without `const` may give it another budget.
 class DownloadReader {
@@ -302,7 +193,9 @@ Resumable<> DownloadReader::read_from_disk(Item& item) {
     use_student_budget(item);
     const os::FileStatus status = os::status_of(item.path).value_or(os::FileStatus{});
     if (std::ranges::any_of(left_out_, [&](const os::FileStatus& own) { return own.is_same_file(status); })) co_return;
-    if (status.kind == Kind::Directory) co_return co_await read_folder(item);
+    if (status.kind == Kind::Directory) {
+        co_return co_await read_folder(item);
+    }
     // Reading a pipe may never end, so only one that the teacher has named is read.
     if (status.kind == Kind::Other && item.depth > 0) co_return report(item, HandInStatus::Unreadable);
     ZipStream stream{.file = os::File::open_for_reading(item.path)};
@@ -311,7 +204,9 @@ Resumable<> DownloadReader::read_from_disk(Item& item) {
     if (status.kind == Kind::Regular) {
         bytes.resize(kFileSignatureBytes);
         bytes.resize(stream.file.read(bytes).value_or(0));
-        if (has_zip_signature(bytes)) co_return co_await read_archive(item, stream);
+        if (has_zip_signature(bytes)) {
+            co_return co_await read_archive(item, stream);
+        }
         if (status.size > kMaxFileSize) co_return report(item, HandInStatus::TooLarge);
         bytes.reserve(static_cast<std::size_t>(status.size));
     }
@@ -367,11 +262,15 @@ Resumable<> DownloadReader::read_archive(Item& item, ZipStream& stream) {
     if (!charge(item, cost_of_archive(archive, item.path))) co_return;
 
     if (archive.is_damaged()) report(item, HandInStatus::Unreadable);
-    const bool is_workbook = find_entry(archive, "xl/workbook.xml") != nullptr;
+    const bool is_workbook = archive.find("xl/workbook.xml") != nullptr;
     const ZipReader::Entry* body = document_body(archive);
-    if (!is_workbook && body == nullptr) co_return co_await read_entries(item, archive);
+    if (!is_workbook && body == nullptr) {
+        co_return co_await read_entries(item, archive);
+    }
     use_file_budget(item);
-    if (is_workbook) co_return co_await read_workbook(item, archive);
+    if (is_workbook) {
+        co_return co_await read_workbook(item, archive);
+    }
     co_await read_document(item, archive, *body);
 }
 
@@ -410,14 +309,16 @@ Resumable<> DownloadReader::read_entries(const Item& item, ZipReader& archive) {
             continue;
         }
         std::optional<std::string> bytes = co_await unpack(child, archive, entry);
-        if (bytes) co_await read_contents(child, std::move(*bytes));
+        if (bytes) {
+            co_await read_contents(child, std::move(*bytes));
+        }
     }
 }
 
 Resumable<> DownloadReader::read_workbook(const Item& item, ZipReader& archive) {
     const std::size_t rows_before = download_.rows.size();
     std::vector<std::string> strings;
-    if (const ZipReader::Entry* shared = find_entry(archive, "xl/sharedStrings.xml")) {
+    if (const ZipReader::Entry* shared = archive.find("xl/sharedStrings.xml")) {
         if (!charge(item, {.text_bytes = shared->size})) co_return;
         std::optional<std::string> xml = co_await unpack(item, archive, *shared);
         const XmlOutcome outcome = co_await read_shared_strings(std::move(xml).value_or(""), strings);
@@ -437,7 +338,9 @@ Resumable<> DownloadReader::read_workbook(const Item& item, ZipReader& archive) 
             report(item, HandInStatus::Unreadable);
             continue;
         }
-        if (!charge_sheet(item, *sheet)) co_return co_await dispose_of(sheet->records);
+        if (!charge_sheet(item, *sheet)) {
+            co_return co_await dispose_of(sheet->records);
+        }
         sheets.push_back(std::move(*sheet));
     }
     for (Sheet& sheet : sheets) {
@@ -460,8 +363,12 @@ Resumable<> DownloadReader::read_contents(Item& item, std::string bytes) {
     if (!charge(item, {.text_bytes = bytes.size()})) co_return;
     const std::string name = file::normalize_name(item.file.substr(item.file.rfind('/') + 1));
     bool is_dealt_with = false;
-    if (name.ends_with(".csv") || name.ends_with(".tsv")) is_dealt_with = co_await read_csv_file(item, bytes);
-    if (!is_dealt_with && name.starts_with("submission_metadata.")) is_dealt_with = co_await read_metadata(item, bytes);
+    if (name.ends_with(".csv") || name.ends_with(".tsv")) {
+        is_dealt_with = co_await read_csv_file(item, bytes);
+    }
+    if (!is_dealt_with && name.starts_with("submission_metadata.")) {
+        is_dealt_with = co_await read_metadata(item, bytes);
+    }
     if (is_dealt_with) co_return;
     co_await convert_utf16(bytes);
     co_await read_text(item, bytes);
@@ -471,7 +378,9 @@ Resumable<> DownloadReader::read_contents(Item& item, std::string bytes) {
 Resumable<bool> DownloadReader::read_csv_file(const Item& item, std::string& bytes) {
     Sheet sheet = co_await read_csv(bytes, encoding_, max_sheet_size(*item.budget));
     bool is_dealt_with = !charge_sheet(item, sheet);
-    if (!is_dealt_with) is_dealt_with = co_await read_csv_sheet(item, sheet, bytes);
+    if (!is_dealt_with) {
+        is_dealt_with = co_await read_csv_sheet(item, sheet, bytes);
+    }
     co_await dispose_of(sheet.records);
     co_return is_dealt_with;
 }
@@ -602,8 +511,9 @@ Resumable<> DownloadReader::read_form(const Item& item, const Sheet& sheet) {
 // Returns whether the sheet has hand-ins or is the teacher's gradebook.
 Resumable<bool> DownloadReader::read_sheet(const Item& item, const Sheet& sheet) {
     bool has_hand_ins = false;
-    for (std::size_t i = 0; i < sheet.records.size() && !has_hand_ins; ++i)
+    for (std::size_t i = 0; i < sheet.records.size() && !has_hand_ins; ++i) {
         has_hand_ins = co_await has_hand_in(sheet.records[i]);
+    }
     if (item.is_of_one_student) {
         if (!has_hand_ins) co_return false;
         std::string text;
@@ -676,8 +586,9 @@ Resumable<Download> peek(std::vector<std::string> paths) {
         return reader.opened_count() >= kMaxFiles ||
                std::cmp_greater_equal(std::ranges::count_if(rows, &HandInRow::has_hand_in), kPeekedHandIns);
     };
-    while (!reading.step() && !has_enough())
+    while (!reading.step() && !has_enough()) {
         co_await kStepEffort;
+    }
     std::erase_if(rows, std::not_fn(is_hand_in));
     co_return std::move(reader.download());
 }

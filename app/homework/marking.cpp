@@ -202,7 +202,9 @@ void Marking::choose_encoding(std::uint64_t table, const LegacyEncoding& encodin
 // The table is looked up when its turn has come, because an earlier reading may replace it.
 Resumable<Download> Marking::read_table_again(std::uint64_t table, const LegacyEncoding& encoding) const {
     Download download;
-    if (legacy_tables().contains(table)) download = co_await read_again(legacy_tables().at(table), encoding);
+    if (legacy_tables().contains(table)) {
+        download = co_await read_again(legacy_tables().at(table), encoding);
+    }
     co_return download;
 }
 
@@ -263,8 +265,9 @@ Resumable<> Marking::merge_first_download() {
 }
 
 Resumable<> Marking::free_discarded() {
-    for (; !discarded_.empty(); discarded_.pop_front())
+    for (; !discarded_.empty(); discarded_.pop_front()) {
         co_await dispose_of(discarded_.front());
+    }
 }
 
 void Marking::clear() {
@@ -351,8 +354,12 @@ Resumable<> Marking::identify_students(std::vector<HandInRow>& rows) {
         }
     }
     co_await assign_accounts(rows, received_.submitters, listed);
-    if (received_.gradebook) co_await received_.gradebook->check_for_groups(rows);
-    if (can_fill_gradebook()) co_await gradebook()->match(rows);
+    if (received_.gradebook) {
+        co_await received_.gradebook->check_for_groups(rows);
+    }
+    if (can_fill_gradebook()) {
+        co_await gradebook()->match(rows);
+    }
     co_await number_anonymous_files(rows);
     for (HandInRow& row : rows) {
         const auto table = legacy_tables().find(row.legacy_table);

@@ -1,6 +1,7 @@
 #include "app/system/long_text.h"
 
 #include "app/system/os/system.h"
+#include "app/system/text_hash.h"
 #include "raft/file/text/text_encoding.h"
 
 namespace app {
@@ -65,6 +66,15 @@ Resumable<> convert_utf16(std::string& bytes) {
     if (unicode_form_of(bytes).mark == kByteOrderMark) co_return;
     auto decoded = co_await decode_long_unicode(bytes);
     if (auto* text = std::get_if<std::string>(&decoded)) bytes = std::move(*text);
+}
+
+Resumable<std::uint64_t> hash_of_long_text(std::uint64_t hash, std::string_view text) {
+    for (std::size_t begin = 0; begin < text.size(); begin += kStepEffort.amount) {
+        const std::string_view part = text.substr(begin, kStepEffort.amount);
+        hash = hash_of_text(hash, part);
+        co_await Effort{part.size()};
+    }
+    co_return hash;
 }
 
 } // namespace app

@@ -1,6 +1,7 @@
-// Decodes a text of many megabytes in steps, a run of whole lines at a time.
+// Decodes or hashes a text of many megabytes in steps.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -24,5 +25,8 @@ Resumable<std::optional<std::string>> decode_long_code_page(std::string_view byt
 
 // Converts valid UTF-16 that has its byte-order mark to UTF-8, and leaves all other bytes as they are.
 Resumable<> convert_utf16(std::string& bytes);
+
+// Continues `hash` with the text. The result differs from that of hash_of_text(), so it must not be stored.
+Resumable<std::uint64_t> hash_of_long_text(std::uint64_t hash, std::string_view text);
 
 } // namespace app

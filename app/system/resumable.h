@@ -20,10 +20,8 @@ struct Effort {
 inline constexpr Effort kStepEffort{std::size_t{1} << 16U}; // a few milliseconds at most
 inline constexpr Effort kRowEffort{1024};                   // for a file, a student or a row of a table
 
-namespace resumable_parts {
-
 // The part of a coroutine's promise that does not depend on its result.
-class Frame {
+class ResumableFrame {
   public:
     // Continues where the work has paused, and returns whether it is done.
     bool resume(std::size_t& effort_left) {
@@ -35,7 +33,7 @@ class Frame {
     }
 
     // Runs the callee at once, and returns whether it is done. Otherwise, resume() continues it first.
-    bool call(Frame& callee) {
+    bool call(ResumableFrame& callee) {
         if (!callee.resume(*effort_left_)) callee_ = &callee;
         return callee_ == nullptr;
     }
@@ -51,27 +49,26 @@ class Frame {
     static void unhandled_exception() { std::abort(); }
 
   protected:
-    std::coroutine_handle<> handle_;
+    void attach(std::coroutine_handle<> handle) { handle_ = handle; }
 
   private:
-    Frame* callee_ = nullptr;
+    std::coroutine_handle<> handle_;
+    ResumableFrame* callee_ = nullptr;
     std::size_t* effort_left_ = nullptr; // of the current step
 };
 
 template <class T>
-struct Result {
+struct ResumableResult {
     std::optional<T> value;
     void return_value(T result) { value.emplace(std::move(result)); }
     T take() { return std::move(*value); }
 };
 
 template <>
-struct Result<void> {
+struct ResumableResult<void> {
     void return_void() {}
     void take() {}
 };
-
-} // namespace resumable_parts
 
 // The result of a coroutine that may `co_await` an Effort or another Resumable. Nothing runs before the first step, and
 // destroying it cancels the work. What its arguments refer to must stay valid, also `this`.
@@ -81,9 +78,9 @@ template <class T = void>
 class [[nodiscard]] Resumable {
   public:
     // NOLINTNEXTLINE(readability-identifier-naming): the language looks for this name
-    struct promise_type : resumable_parts::Frame, resumable_parts::Result<T> {
+    struct promise_type : ResumableFrame, ResumableResult<T> {
         Resumable get_return_object() {
-            handle_ = Handle::from_promise(*this);
+            attach(Handle::from_promise(*this));
             return Resumable(Handle::from_promise(*this));
         }
 
@@ -98,7 +95,7 @@ class [[nodiscard]] Resumable {
         template <class U>
         auto await_transform(Resumable<U>&& callee) {
             struct Awaiter : std::suspend_always {
-                Frame* caller;
+                ResumableFrame* caller;
                 Resumable<U>* callee;
                 bool await_ready() const { return caller->call(callee->handle_.promise()); }
                 U await_resume() const { return callee->handle_.promise().take(); }
@@ -141,8 +138,9 @@ class [[nodiscard]] Resumable {
 // Empties a long list whose elements are slow to destroy.
 template <class List>
 Resumable<> dispose_of(List& list) {
-    for (; !list.empty(); list.pop_back())
+    for (; !list.empty(); list.pop_back()) {
         co_await Effort{kRowEffort.amount / 8};
+    }
 }
 
 } // namespace app

@@ -6,8 +6,6 @@
 // If the parser reaches that element, the cut is not inside markup, and the element's ancestors begin the next piece.
 #include "app/system/xml_walk.h"
 
-#include <pugixml.hpp>
-
 #include "app/system/long_text.h"
 
 namespace app {

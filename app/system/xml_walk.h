@@ -2,14 +2,11 @@
 #pragma once
 
 #include <cstdint>
+#include <pugixml.hpp>
 #include <string>
 #include <string_view>
 
 #include "app/system/resumable.h"
-
-namespace pugi {
-class xml_node;
-} // namespace pugi
 
 namespace app {
 

@@ -104,6 +104,11 @@ ZipReader::~ZipReader() {
     unzClose(archive_);
 }
 
+const ZipReader::Entry* ZipReader::find(std::string_view name) const {
+    const auto found = std::ranges::find(entries_, name, &Entry::name);
+    return found == entries_.end() ? nullptr : &*found;
+}
+
 Resumable<std::optional<std::string>> ZipReader::read(const Entry& entry) {
     unz64_file_pos position{};
     position.pos_in_zip_directory = entry.directory_offset;

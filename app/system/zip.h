@@ -40,6 +40,8 @@ class ZipReader {
     // If the archive is damaged, entries() has only the entries that could be listed.
     bool is_damaged() const { return is_damaged_; }
     const std::vector<Entry>& entries() const { return entries_; }
+    // Returns nullptr if there is no such entry.
+    const Entry* find(std::string_view name) const;
     // Returns nullopt if the entry is damaged or encrypted. It allocates the declared size, which the caller must
     // check. Only one entry can be read at a time.
     Resumable<std::optional<std::string>> read(const Entry& entry);

@@ -48,8 +48,9 @@ Resumable<> for_each_group(std::vector<HandInRow>& rows, std::string (*key_of)(c
         if (!row.tasks.empty() && !row.flags.contains(HandInFlag::UnknownEncoding)) groups[key_of(row)].push_back(&row);
         co_await kRowEffort;
     }
-    for (; !groups.empty(); groups.erase(groups.begin()))
+    for (; !groups.empty(); groups.erase(groups.begin())) {
         co_await visit(groups.begin()->second);
+    }
 }
 
 std::string typed_name_key(const HandInRow& row) {
@@ -79,8 +80,9 @@ Resumable<> flag_if_several_students(std::span<HandInRow* const> rows) {
         return row->identity() != first.identity() && !(row->is_group && row->path == first.path);
     };
     auto other = rows.begin();
-    for (; other != rows.end() && !is_of_other_student(*other); ++other)
+    for (; other != rows.end() && !is_of_other_student(*other); ++other) {
         co_await kRowEffort;
+    }
     if (other == rows.end()) co_return;
     for (HandInRow* row : rows) {
         if (!row->other_file.empty()) continue;
@@ -176,8 +178,9 @@ Resumable<> mark_row(const Assignment& assignment, HandInRow& row) {
     for (const Exercise& exercise : assignment.exercises) {
         TaskMark mark{TaskOutcome::Changed};
         const Answer& answer = row.answer_to(exercise);
-        if (had_exercise(assignment, row.hand_in, exercise))
+        if (had_exercise(assignment, row.hand_in, exercise)) {
             mark = co_await mark_task(assignment, exercise, row.hand_in.student, answer);
+        }
         row.tasks.push_back(std::move(mark));
         co_await Effort{answer.size() * kRowEffort.amount};
         if (exercise.points == 0) continue; // such a task does not affect the status

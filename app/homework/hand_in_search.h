@@ -1,0 +1,27 @@
+// Finds out where a text or a table has hand-ins, before they are read.
+#pragma once
+
+#include "app/homework/accounts.h"
+#include "app/homework/reading_budget.h"
+
+namespace app {
+
+Resumable<ReadingCost> cost_of_hand_ins(std::string_view text);
+
+// Joins the cells with dots. A dot ends a hand-in, so no hand-in runs on into the next cell.
+std::string record_text(const Sheet::Record& record);
+
+Resumable<bool> has_hand_in(const Sheet::Record& record);
+
+// Returns whether splitting the text into this sheet has broken a hand-in that is wrapped over several lines.
+Resumable<bool> breaks_hand_ins(const Sheet& sheet, std::string_view text);
+
+struct FormLayout {
+    std::vector<ColumnKind> columns; // empty if no header was recognized
+    std::size_t first_response = 0;  // an index into the records
+};
+
+// The sheet must have a record.
+Resumable<FormLayout> form_layout_of(const Sheet& sheet);
+
+} // namespace app
