@@ -1,4 +1,4 @@
-// A file or folder of a download that is to be read, with what its place says about it.
+// A file or folder in a download, with its reading budget and what its path says about its author.
 #pragma once
 
 #include "app/homework/assignment/class_marks.h"

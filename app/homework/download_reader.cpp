@@ -53,7 +53,7 @@ std::size_t max_sheet_size(const ReadingBudget& budget) {
     return static_cast<std::size_t>(budget.available().table_bytes);
 }
 
-// A function that takes an item without `const` may give it another budget.
+// Collects the rows of one download. Functions that take a mutable Item may replace its budget.
 class DownloadReader {
   public:
     using Item = DownloadItem;
@@ -374,7 +374,7 @@ Resumable<> DownloadReader::read_contents(Item& item, std::string bytes) {
     co_await read_text(item, bytes);
 }
 
-// Returns whether the file has been dealt with: as a table, or as too large. Then it may have taken the bytes.
+// Returns true if the file was read as a table or refused as too large. In that case, `bytes` may be moved from.
 Resumable<bool> DownloadReader::read_csv_file(const Item& item, std::string& bytes) {
     Sheet sheet = co_await read_csv(bytes, encoding_, max_sheet_size(*item.budget));
     bool is_dealt_with = !charge_sheet(item, sheet);
@@ -429,7 +429,7 @@ Resumable<> DownloadReader::read_text(const Item& item, std::string_view text) {
     co_await add_rows(origin, text, download_.rows);
 }
 
-// Returns whether the file has been dealt with: as Gradescope's list, or as too large.
+// Returns true if the file was read as Gradescope's list, or reported as too large or damaged.
 Resumable<bool> DownloadReader::read_metadata(const Item& item, const std::string& bytes) {
     const auto max_submitters = static_cast<std::size_t>(item.budget->available().rows);
     const GradescopeMetadata metadata = co_await read_gradescope_metadata(bytes, max_submitters);

@@ -20,7 +20,7 @@ UnicodeForm unicode_form_of(std::string_view bytes) {
     return {kByteOrderMark, "\n"};
 }
 
-// Removes the lines for one step from the text, and returns them. No encoding has a newline inside a character.
+// Removes about 64 KiB of whole lines from the start of `bytes`, and returns them. This never splits a character.
 std::string_view take_lines(std::string_view& bytes, std::string_view newline) {
     std::size_t end = bytes.find(newline, kStepEffort.amount);
     while (end != std::string_view::npos && end % newline.size() != 0)

@@ -18,7 +18,7 @@ std::string_view local_name(pugi::xml_node node) {
     return name.substr(name.find(':') + 1);
 }
 
-// Prefers the start of a tag. In a long text, it splits neither an entity nor CR LF.
+// Returns where the next piece should end: before a tag if one is near, and never inside an entity or CR LF.
 std::size_t likely_end_of_piece(std::string_view xml) {
     if (xml.size() <= 2 * kXmlPieceBytes) return xml.size();
     const std::string_view window = xml.substr(kXmlPieceBytes, kXmlPieceBytes);
@@ -28,7 +28,7 @@ std::size_t likely_end_of_piece(std::string_view xml) {
     return 2 * kXmlPieceBytes;
 }
 
-// Returns a cut outside the markup that `cut` has split, given the error that this has caused.
+// The piece that ends at `cut` did not parse, perhaps because it ends inside a tag or comment. Returns another end.
 std::size_t better_end_of_piece(std::string_view xml, std::size_t cut, pugi::xml_parse_status error) {
     std::string_view closing;
     if (error == pugi::status_bad_comment) closing = "-->";
@@ -38,7 +38,7 @@ std::size_t better_end_of_piece(std::string_view xml, std::size_t cut, pugi::xml
         const std::size_t at = xml.find(closing, cut + 1 - closing.size());
         return at == std::string_view::npos ? xml.size() : at + closing.size();
     }
-    // A tag has no second '<'. It goes to the next piece, unless it is all of this one.
+    // The split tag begins at the last '<'. The piece ends before that tag, or after it if nothing precedes it.
     const std::size_t tag = xml.rfind('<', cut - 1);
     if (tag != 0 && tag != std::string_view::npos) return tag;
     if (error == pugi::status_end_element_mismatch) return cut; // the cut is not to blame
@@ -50,7 +50,7 @@ class XmlPiece {
     // `open` holds the start tags of the elements around the piece. Returns whether it is well formed up to its end.
     bool parse(std::string_view open, std::string_view piece, bool is_last) {
         constexpr unsigned kOptions = pugi::parse_default | pugi::parse_ws_pcdata | pugi::parse_fragment;
-        // A file may nest millions of elements, but a piece can close only as many as it has room to name.
+        // Only the innermost elements are reopened. The end tags of the others would not fit into this piece.
         const std::size_t reopened_bytes = std::min(open.size(), piece.size() + kXmlPieceBytes);
         open.remove_prefix(std::min(open.size(), open.find('<', open.size() - reopened_bytes)));
         buffer_.assign(open).append(piece).append(is_last ? "" : "<cut/>");
