@@ -1,5 +1,7 @@
 #include "app/system/long_text.h"
 
+#include <cstring>
+
 #include "app/system/os/system.h"
 #include "app/system/text_hash.h"
 #include "raft/file/text/text_encoding.h"
@@ -7,30 +9,69 @@
 namespace app {
 namespace {
 
-using namespace std::string_view_literals;
-
 struct UnicodeForm {
     std::string_view mark;
-    std::string_view newline;
+    std::size_t unit_bytes = 1;
+
+    // Returns whether the text must not be cut before `bytes`, because that may split a character or CR LF.
+    bool continues(std::string_view bytes) const {
+        if (bytes.size() < unit_bytes) return false;
+        const auto byte = [&](std::size_t at) { return unsigned{static_cast<unsigned char>(bytes[at])}; };
+        if (unit_bytes == 1) return bytes.front() == '\n' || (byte(0) & 0xC0U) == 0x80U;
+        const unsigned unit = mark == kUtf16BigEndianMark ? byte(0) << 8U | byte(1) : byte(1) << 8U | byte(0);
+        return unit == '\n' || (unit & 0xFC00U) == 0xDC00U;
+    }
 };
 
 UnicodeForm unicode_form_of(std::string_view bytes) {
-    if (bytes.starts_with("\xFF\xFE")) return {"\xFF\xFE", "\n\0"sv};
-    if (bytes.starts_with("\xFE\xFF")) return {"\xFE\xFF", "\0\n"sv};
-    return {kByteOrderMark, "\n"};
+    for (const std::string_view mark : {kUtf16LittleEndianMark, kUtf16BigEndianMark}) {
+        if (bytes.starts_with(mark)) return {mark, 2};
+    }
+    return {kByteOrderMark, 1};
 }
 
-// Removes about 64 KiB of whole lines from the start of `bytes`, and returns them. This never splits a character.
-std::string_view take_lines(std::string_view& bytes, std::string_view newline) {
-    std::size_t end = bytes.find(newline, kStepEffort.amount);
-    while (end != std::string_view::npos && end % newline.size() != 0)
-        end = bytes.find(newline, end + 1);
-    const std::string_view lines = end == std::string_view::npos ? bytes : bytes.substr(0, end + newline.size());
-    bytes.remove_prefix(lines.size());
-    return lines;
+constexpr std::size_t kMaxCharacterBytes = 4; // in any encoding
+
+// Removes about 64 KiB of whole characters from the start of `bytes`, and returns them.
+std::string_view take_characters(std::string_view& bytes, const UnicodeForm& form) {
+    std::size_t end = std::min(bytes.size(), kStepEffort.amount);
+    while (end < kStepEffort.amount + kMaxCharacterBytes && form.continues(bytes.substr(end)))
+        end += form.unit_bytes;
+    const std::string_view characters = bytes.substr(0, end);
+    bytes.remove_prefix(end);
+    return characters;
+}
+
+// Like take_characters(), but returns them decoded. The cut is at a line end if one is near, because an accent may
+// follow its letter. Elsewhere, only the decoder knows where a character ends.
+std::optional<std::string> take_decoded(std::string_view& bytes, int code_page) {
+    const std::size_t end =
+        std::min(bytes.substr(0, 2 * kStepEffort.amount).find('\n', kStepEffort.amount), 2 * kStepEffort.amount);
+    for (std::size_t more = 0; more < kMaxCharacterBytes; ++more) {
+        const std::string_view part = bytes.substr(0, end + more);
+        if (std::optional<std::string> text = os::from_code_page(std::string(part), code_page)) {
+            bytes.remove_prefix(part.size());
+            return text;
+        }
+    }
+    return std::nullopt;
 }
 
 } // namespace
+
+Resumable<> append_long_text(std::string& text, std::string_view more) {
+    if (text.size() + more.size() > text.capacity()) {
+        std::string larger; // growing would copy the text in one step
+        larger.reserve(std::max(text.size() + more.size(), 2 * text.capacity()));
+        co_await append_long_text(larger, text);
+        text = std::move(larger);
+    }
+    for (std::size_t begin = 0; begin < more.size(); begin += kStepEffort.amount) {
+        const std::string_view part = more.substr(begin, kStepEffort.amount);
+        text += part;
+        co_await Effort{part.size()};
+    }
+}
 
 Resumable<std::variant<std::string, InvalidLine>> decode_long_unicode(std::string_view bytes) {
     const UnicodeForm form = unicode_form_of(bytes);
@@ -39,13 +80,11 @@ Resumable<std::variant<std::string, InvalidLine>> decode_long_unicode(std::strin
     text.reserve(bytes.size());
     std::size_t earlier_lines = 0;
     while (!bytes.empty()) {
-        const std::string_view lines = take_lines(bytes, form.newline);
-        const auto decoded = file::decode_unicode(std::string(form.mark).append(lines));
+        const auto decoded = file::decode_unicode(std::string(form.mark).append(take_characters(bytes, form)));
         if (const auto* problem = std::get_if<file::Problem>(&decoded))
-            co_return InvalidLine{earlier_lines + std::stoul(problem->location.substr("line "sv.size()))};
-        text += std::get<std::string>(decoded);
+            co_return InvalidLine{earlier_lines + std::stoul(problem->location.substr(std::strlen("line ")))};
+        co_await append_long_text(text, std::get<std::string>(decoded));
         earlier_lines += static_cast<std::size_t>(std::ranges::count(std::get<std::string>(decoded), '\n'));
-        co_await Effort{lines.size()};
     }
     co_return text;
 }
@@ -53,11 +92,9 @@ Resumable<std::variant<std::string, InvalidLine>> decode_long_unicode(std::strin
 Resumable<std::optional<std::string>> decode_long_code_page(std::string_view bytes, int code_page) {
     std::string text;
     while (!bytes.empty()) {
-        const std::string_view lines = take_lines(bytes, "\n");
-        const std::optional<std::string> decoded = os::from_code_page(std::string(lines), code_page);
+        const std::optional<std::string> decoded = take_decoded(bytes, code_page);
         if (!decoded) co_return std::nullopt;
-        text += *decoded;
-        co_await Effort{lines.size()};
+        co_await append_long_text(text, *decoded);
     }
     co_return text;
 }

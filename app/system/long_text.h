@@ -1,4 +1,4 @@
-// Decodes or hashes a text of many megabytes in steps.
+// Copies, decodes or hashes a text of many megabytes in steps.
 #pragma once
 
 #include <cstdint>
@@ -12,6 +12,11 @@ namespace app {
 
 // Excel needs it to recognize UTF-8.
 inline constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
+inline constexpr std::string_view kUtf16LittleEndianMark = "\xFF\xFE";
+inline constexpr std::string_view kUtf16BigEndianMark = "\xFE\xFF";
+
+// `more` must not be a part of `text`.
+Resumable<> append_long_text(std::string& text, std::string_view more);
 
 struct InvalidLine {
     std::size_t number = 0; // from 1

@@ -12,6 +12,7 @@ namespace app {
 namespace {
 
 constexpr std::size_t kXmlPieceBytes = kStepEffort.amount;
+constexpr int kWindowsLatin1 = 1252; // browsers, too, read ISO 8859-1 as this code page
 
 std::string_view local_name(pugi::xml_node node) {
     const std::string_view name = node.name();
@@ -43,6 +44,25 @@ std::size_t better_end_of_piece(std::string_view xml, std::size_t cut, pugi::xml
     if (tag != 0 && tag != std::string_view::npos) return tag;
     if (error == pugi::status_end_element_mismatch) return cut; // the cut is not to blame
     return std::min(xml.size(), xml.find('<', cut + 1));
+}
+
+// Converts the XML to UTF-8, and returns false if it is not valid in its encoding. pugixml reads that from the start of
+// the document, as appendix F of the XML specification describes.
+Resumable<bool> convert_to_utf8(std::string& xml) {
+    constexpr std::size_t kMaxDeclarationBytes = 256;
+    const pugi::xml_encoding encoding =
+        pugi::xml_document().load_buffer(xml.data(), std::min(xml.size(), kMaxDeclarationBytes)).encoding;
+    if (encoding == pugi::encoding_latin1) {
+        std::optional<std::string> text = co_await decode_long_code_page(xml, kWindowsLatin1);
+        if (text) xml = std::move(*text);
+        co_return text.has_value();
+    }
+    if (encoding == pugi::encoding_utf16_le && xml.starts_with('<')) xml.insert(0, kUtf16LittleEndianMark);
+    if (encoding == pugi::encoding_utf16_be && xml.starts_with('\0')) xml.insert(0, kUtf16BigEndianMark);
+    auto decoded = co_await decode_long_unicode(xml);
+    auto* text = std::get_if<std::string>(&decoded);
+    if (text != nullptr) xml = std::move(*text);
+    co_return text != nullptr;
 }
 
 class XmlPiece {
@@ -109,7 +129,7 @@ class XmlPiece {
 } // namespace
 
 Resumable<XmlOutcome> walk_xml(std::string xml, XmlVisitor& visitor) {
-    co_await convert_utf16(xml);
+    const bool is_decoded = co_await convert_to_utf8(xml);
     XmlPiece piece;
     std::string open;
     for (std::string_view rest = xml; !rest.empty();) {
@@ -126,7 +146,7 @@ Resumable<XmlOutcome> walk_xml(std::string xml, XmlVisitor& visitor) {
         if (!is_well_formed) co_return XmlOutcome::Malformed;
         rest.remove_prefix(size);
     }
-    co_return open.empty() ? XmlOutcome::Read : XmlOutcome::Malformed;
+    co_return is_decoded&& open.empty() ? XmlOutcome::Read : XmlOutcome::Malformed;
 }
 
 } // namespace app

@@ -36,7 +36,8 @@ enum class XmlOutcome : std::uint8_t {
     TooLarge,
 };
 
-// The XML is in UTF-8, or in UTF-16 with its byte-order mark.
+// The XML is in UTF-8, UTF-16 or, if it says so, ISO 8859-1. Anything else is Malformed unless it is all ASCII, but is
+// visited as it is, because its text in ASCII is still right.
 Resumable<XmlOutcome> walk_xml(std::string xml, XmlVisitor& visitor);
 
 } // namespace app

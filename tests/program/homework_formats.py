@@ -68,6 +68,22 @@ class Formats(MarkCommand):
         self.assertEqual(sorted(self.rows("line name total", "form.xlsx")),
                          [(2, "山田 太郎", 8), (3, "Ann <Lee>", 8), (4, "Bo O'Neil", 8)])
 
+    def test_xml_is_read_in_the_encoding_that_it_declares_and_never_garbled(self):
+        def form(declared, encoding):
+            cells = "".join(f"<row><c t='str'><v>{name}</v></c><c t='str'><v>{answers}</v></c></row>"
+                            for name, answers in (("Name", "Answers"), ("José Müller", LINE[1])))
+            xml = f'<?xml version="1.0" encoding="{declared}"?><sheetData>{cells}</sheetData>'
+            return packed({"xl/workbook.xml": "<workbook/>", "xl/worksheets/sheet1.xml": xml.encode(encoding)})
+
+        for declared, encoding in (("ISO-8859-1", "latin-1"), ("UTF-16", "utf-16"), ("UTF-16", "utf-16-le"),
+                                   ("UTF-16", "utf-16-be"), ("UTF-8", "utf-8-sig")):
+            write({"form.xlsx": form(declared, encoding)})
+            self.assertEqual(self.rows("name total", "form.xlsx"), [("José Müller", 8)], encoding)
+        write({"form.xlsx": form("UTF-8", "latin-1"),
+               "a.docx": packed({"word/document.xml": f"<w:t>答案 {LINE[2]}</w:t>".encode("gbk")})})
+        self.assertEqual(sorted(self.rows("status file", "form.xlsx", "a.docx")),
+                         [("marked", "a.docx"), ("unreadable", "form.xlsx")])
+
     def test_odd_xml_is_neither_expanded_nor_fatal(self):
         documents = {"cut": "<w:p><w:t>Here:</w:t><", "open": f"<w:t>{LINE[1]}</w:t><w:p>",
                      "deep": "<a>" * 500_000 + LINE[2] + "</a>" * 500_000,
