@@ -388,7 +388,8 @@ Resumable<bool> DownloadReader::read_csv_file(const Item& item, std::string& byt
 // Returns whether the sheet is a form or a gradebook.
 Resumable<bool> DownloadReader::read_csv_sheet(const Item& item, const Sheet& sheet, std::string& bytes) {
     // UTF-16 without its byte-order mark passes for UTF-8, but its cells are garbled.
-    if (!sheet.records.empty() && record_text(sheet.records.front()).find('\0') != std::string::npos) {
+    const auto has_zero = [](std::string_view cell) { return cell.find('\0') != std::string_view::npos; };
+    if (!sheet.records.empty() && std::ranges::any_of(sheet.records.front().cells, has_zero)) {
         if (!item.is_of_one_student) report(item, HandInStatus::Unreadable);
         co_return false;
     }
@@ -461,13 +462,12 @@ Resumable<bool> DownloadReader::read_metadata(const Item& item, const std::strin
 Resumable<> DownloadReader::read_responses(const Item& item, std::span<Response> responses) {
     ReadingCost total;
     for (Response& response : responses) {
-        const std::string text = record_text(*response.record);
+        const std::string text = co_await record_text(*response.record);
         ReadingCost cost = co_await cost_of_hand_ins(text);
         response.is_too_large = !cost.is_within(kStudentReadingLimits);
         if (response.is_too_large || cost.rows == 0) cost = {.rows = 1};
         total.rows += cost.rows;
         total.hand_in_bytes += cost.hand_in_bytes;
-        co_await kRowEffort;
     }
     if (!charge(item, total)) co_return;
     make_room(total.rows);
@@ -479,7 +479,7 @@ Resumable<> DownloadReader::read_responses(const Item& item, std::span<Response>
             origin.status = HandInStatus::TooLarge;
             download_.rows.push_back(std::move(origin));
         } else {
-            const std::string text = record_text(*response.record);
+            const std::string text = co_await record_text(*response.record);
             co_await add_rows(origin, text, download_.rows);
         }
         co_await kRowEffort;
@@ -518,8 +518,8 @@ Resumable<bool> DownloadReader::read_sheet(const Item& item, const Sheet& sheet)
         if (!has_hand_ins) co_return false;
         std::string text;
         for (const Sheet::Record& record : sheet.records) {
-            text += record_text(record);
-            co_await record.effort();
+            const std::string more = co_await record_text(record);
+            co_await append_long_text(text, more);
         }
         co_await read_text(item, text);
         co_return true;

@@ -314,7 +314,7 @@ Gradebook::Corrections Gradebook::adopt_corrections(const Gradebook& earlier,
         if (found == records.end()) continue;
         const Sheet::Record& typed = earlier.sheet_.records[student.record];
         std::vector<std::string>& cells = sheet_.records[found->second].cells;
-        if (may_have_comments && cells[last].empty()) cells[last] = typed[last];
+        if (may_have_comments && cells[last].empty() && last < typed.cells.size()) cells[last] = typed.cells[last];
 
         const std::string grade = file::normalize_text(typed[earlier_column]);
         const std::optional<std::string> marked = earlier.new_cell(student, grades, earlier_column, max_points);

@@ -17,8 +17,7 @@ Resumable<std::size_t> count_whole_hand_ins(std::string_view text) {
 }
 
 Resumable<std::size_t> count_whole_hand_ins(const Sheet::Record& record) {
-    const std::string text = record_text(record);
-    co_await record.effort();
+    const std::string text = co_await record_text(record);
     co_return co_await count_whole_hand_ins(text);
 }
 
@@ -29,16 +28,18 @@ Resumable<ReadingCost> cost_of_hand_ins(std::string_view text) {
     co_return ReadingCost{.rows = size.count, .hand_in_bytes = size.bytes};
 }
 
-std::string record_text(const Sheet::Record& record) {
+Resumable<std::string> record_text(const Sheet::Record& record) {
     std::string text;
-    for (const std::string& cell : record.cells)
-        text.append(cell) += '.';
-    return text;
+    for (const std::string& cell : record.cells) {
+        co_await append_long_text(text, cell);
+        co_await append_long_text(text, ".");
+    }
+    co_await kRowEffort;
+    co_return text;
 }
 
 Resumable<bool> has_hand_in(const Sheet::Record& record) {
-    const std::string text = record_text(record);
-    co_await record.effort();
+    const std::string text = co_await record_text(record);
     co_return co_await contains_hand_in(text);
 }
 

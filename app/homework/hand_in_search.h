@@ -9,7 +9,7 @@ namespace app {
 Resumable<ReadingCost> cost_of_hand_ins(std::string_view text);
 
 // Joins the cells with dots. A dot ends a hand-in, so no hand-in runs on into the next cell.
-std::string record_text(const Sheet::Record& record);
+Resumable<std::string> record_text(const Sheet::Record& record);
 
 Resumable<bool> has_hand_in(const Sheet::Record& record);
 

@@ -26,8 +26,15 @@ Resumable<CellsBeyondAscii> cells_beyond_ascii(std::string_view csv) {
     file::CsvSplitter splitter(csv, separator_of(csv));
     std::size_t column = 0;
     bool is_header = true;
-    for (auto cell = splitter.next(); cell && cells.all.size() < kMaxBytes; cell = splitter.next()) {
-        const std::string& text = cell->text;
+    while (!splitter.is_done() && cells.all.size() < kMaxBytes) {
+        std::string text;
+        file::CsvPart part;
+        while (!part.ends_cell) {
+            part = splitter.next_part();
+            co_await append_long_text(text, part.text);
+            co_await Effort{1};
+        }
+        if (text.size() > kMaxBytes) text.clear(); // cutting it short could split a character
         if (std::ranges::any_of(text, [](unsigned char byte) { return byte >= 0x80; })) {
             cells.all += text + '\n';
             const bool may_be_name = !is_header && column < kMaxColumns && text.size() <= kMaxNameBytes &&
@@ -36,9 +43,8 @@ Resumable<CellsBeyondAscii> cells_beyond_ascii(std::string_view csv) {
                 std::ranges::count(cells.names[column], text) == 0)
                 cells.names[column].push_back(text);
         }
-        column = cell->ends_record ? 0 : column + 1;
-        is_header = is_header && !cell->ends_record;
-        co_await Effort{text.size() + 1};
+        column = part.ends_record ? 0 : column + 1;
+        is_header = is_header && !part.ends_record;
     }
     co_return cells;
 }

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "raft/core/join.h"
 #include "raft/file/text/csv_splitter.h"
 #include "raft/file/text/problem.h"
 #include "raft/file/text/typed_text.h"
@@ -25,21 +24,33 @@ Resumable<std::string> decoded_csv(std::string_view bytes, const LegacyEncoding*
     sheet.is_decoded = false;
     std::string text;
     for (std::size_t begin = 0; begin < bytes.size(); begin += kStepEffort.amount) {
-        const std::string_view part = bytes.substr(begin, kStepEffort.amount);
-        for (const char& byte : part)
-            text += static_cast<unsigned char>(byte) >= 0x80 ? kUndecodedByte : std::string_view(&byte, 1);
-        co_await Effort{part.size()};
+        std::string part;
+        for (const char& byte : bytes.substr(begin, kStepEffort.amount))
+            part += static_cast<unsigned char>(byte) >= 0x80 ? kUndecodedByte : std::string_view(&byte, 1);
+        co_await append_long_text(text, part);
     }
     co_return text;
 }
 
-std::string quoted_cell(std::string_view text) {
-    std::string cell = "\"";
+std::string with_doubled_quotes(std::string_view text) {
+    std::string doubled;
     for (const char c : text) {
-        if (c == '"') cell += '"';
-        cell += c;
+        if (c == '"') doubled += '"';
+        doubled += c;
     }
-    return cell + '"';
+    return doubled;
+}
+
+Resumable<> append_cell(std::string& csv, std::string_view cell, char separator) {
+    const auto is_special = [&](char c) { return c == separator || c == '"' || c == '\r' || c == '\n'; };
+    const bool is_quoted = cell.size() > kStepEffort.amount || std::ranges::any_of(cell, is_special);
+    if (is_quoted) csv += '"';
+    for (std::size_t begin = 0; begin < cell.size(); begin += kStepEffort.amount) {
+        const std::string part = with_doubled_quotes(cell.substr(begin, kStepEffort.amount));
+        co_await append_long_text(csv, part);
+    }
+    if (is_quoted) csv += '"';
+    co_await Effort{kBytesPerCell};
 }
 
 } // namespace
@@ -53,7 +64,9 @@ Effort Sheet::Record::effort() const {
 
 void Sheet::end_record(Record& record) {
     const std::size_t next_line = record.line + 1;
-    const auto has_text = [](const std::string& cell) { return cell.find_first_not_of(" \t") != std::string::npos; };
+    const auto has_text = [](const std::string& cell) {
+        return cell.size() > kMaxFieldBytes || cell.find_first_not_of(" \t") != std::string::npos;
+    };
     if (std::ranges::any_of(record.cells, has_text)) records.push_back(std::move(record));
     record = {.line = next_line};
 }
@@ -87,14 +100,16 @@ Resumable<Sheet> read_csv(std::string_view bytes, const LegacyEncoding* encoding
     Sheet::Record record{.line = 1};
     std::size_t cell_count = 0;
     std::size_t text_bytes = 0;
-    for (auto cell = splitter.next(); cell; cell = splitter.next()) {
-        co_await Effort{kBytesPerCell + cell->text.size()};
-        ++cell_count;
-        text_bytes += cell->text.size();
+    for (std::string cell; !splitter.is_done();) {
+        const file::CsvPart part = splitter.next_part();
+        co_await append_long_text(cell, part.text);
+        co_await Effort{kBytesPerCell};
+        text_bytes += part.text.size();
+        if (part.ends_cell) ++cell_count;
         sheet.update_size(cell_count, text_bytes, max_size);
         if (sheet.is_cut_off) break;
-        record.cells.push_back(std::move(cell->text));
-        if (cell->ends_record) sheet.end_record(record);
+        if (part.ends_cell) record.cells.push_back(std::exchange(cell, {}));
+        if (part.ends_record) sheet.end_record(record);
     }
     co_return sheet;
 }
@@ -108,8 +123,11 @@ Resumable<Sheet> copy_of(const Sheet& sheet) {
                sheet.legacy_line,
                sheet.is_decoded};
     for (const Sheet::Record& record : sheet.records) {
-        copy.records.push_back(record);
-        co_await record.effort();
+        copy.records.push_back({.line = record.line});
+        for (const std::string& cell : record.cells) {
+            co_await append_long_text(copy.records.back().cells.emplace_back(), cell);
+            co_await Effort{kBytesPerCell};
+        }
     }
     co_return copy;
 }
@@ -135,14 +153,13 @@ std::optional<double> decimal_in(std::string_view cell) {
 }
 
 Resumable<std::string> write_csv(const Sheet& sheet) {
-    const std::string special{sheet.separator, '"', '\r', '\n'};
-    const auto quoted_if_needed = [&](const std::string& cell) {
-        return cell.find_first_of(special) == std::string::npos ? cell : quoted_cell(cell);
-    };
     std::string csv(sheet.has_byte_order_mark ? kByteOrderMark : "");
     for (const Sheet::Record& record : sheet.records) {
-        csv += raft::join(record.cells, std::string{sheet.separator}, quoted_if_needed) + "\r\n";
-        co_await record.effort();
+        for (const std::string& cell : record.cells) {
+            if (&cell != &record.cells.front()) csv += sheet.separator;
+            co_await append_cell(csv, cell, sheet.separator);
+        }
+        csv += "\r\n";
     }
     co_return csv;
 }
@@ -164,7 +181,7 @@ std::string csv_text(std::string_view text) {
     } else if (looks_like_value && !is_plain_number) {
         plain = "=\"" + plain + '"';
     }
-    return quoted_cell(plain);
+    return '"' + with_doubled_quotes(plain) + '"';
 }
 
 } // namespace app

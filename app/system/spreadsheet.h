@@ -15,6 +15,9 @@ namespace app {
 inline constexpr std::size_t kMaxHeaderColumns = 16'384;
 inline constexpr std::size_t kMaxHeaderBytes = 1024;
 
+// No name, number or grade is longer, but an answer or a comment may be.
+inline constexpr std::size_t kMaxFieldBytes = 4096;
+
 inline constexpr std::size_t kMaxSheetCells = 2'000'000;
 inline constexpr std::size_t kMaxSheetSize = std::size_t{64} << 20U;
 
@@ -28,9 +31,10 @@ struct Sheet {
 
         // For one pass over its cells.
         Effort effort() const;
-        // Returns an empty text beyond the last cell.
+        // Returns at most kMaxFieldBytes of the cell, and an empty text beyond the last one.
         std::string_view operator[](std::size_t column) const {
-            return column < cells.size() ? std::string_view(cells[column]) : std::string_view();
+            return column < cells.size() ? std::string_view(cells[column]).substr(0, kMaxFieldBytes)
+                                         : std::string_view();
         }
     };
     std::vector<Record> records; // without empty ones
@@ -60,7 +64,7 @@ Resumable<Sheet> copy_of(const Sheet& sheet);
 // separator, as in Canvas's importer.
 std::optional<double> decimal_in(std::string_view cell);
 
-// Quotes a cell only if it needs that. The result is UTF-8.
+// Quotes a cell only if it needs that, or is very long. The result is UTF-8.
 Resumable<std::string> write_csv(const Sheet& sheet);
 
 // Returns a quoted cell that a spreadsheet shows as this text, and takes for neither a formula nor a date.

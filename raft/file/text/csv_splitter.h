@@ -22,6 +22,13 @@ struct CsvCell {
     bool ends_record = false;
 };
 
+// A part of a cell's text. It points into the text that is split.
+struct CsvPart {
+    std::string_view text;
+    bool ends_cell = false;
+    bool ends_record = false;
+};
+
 // A record ends with CR LF, LF or CR. It has at least one cell, so an empty cell follows the text's last line end.
 class CsvSplitter {
   public:
@@ -32,13 +39,20 @@ class CsvSplitter {
     // Returns nullopt after the last cell.
     std::optional<CsvCell> next();
 
+    // For a caller that must pause within a long cell. next_part() requires !is_done().
+    CsvPart next_part();
+    bool is_done() const { return is_done_; }
+
   private:
-    std::string take_quoted_start();
-    std::string take_rest_of_cell();
+    std::optional<std::string_view> take_quoted_part();
+    CsvPart take_plain_part();
 
     std::string_view rest_;
     char separator_;
     CsvQuotes quotes_;
+    bool is_at_start_of_cell_ = true;
+    bool is_at_opening_quote_ = false; // only with CsvQuotes::AroundCell
+    bool is_quoted_ = false;           // only with CsvQuotes::Anywhere
     bool is_done_ = false;
 };
 

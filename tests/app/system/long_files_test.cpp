@@ -91,6 +91,58 @@ TEST(LongCsv, is_decoded_in_every_form_of_unicode) {
     }
 }
 
+TEST(LongCsv, a_line_keeps_its_characters_wherever_a_piece_ends) {
+    using namespace std::string_literals;
+    const auto* gb18030 = &*std::ranges::find(app::kLegacyEncodings, "gb18030", &app::LegacyEncoding::name);
+    struct Form {
+        std::string mark;
+        std::string comma;
+        std::string text;
+    };
+    // Each text is "😀王\r\n😀" in quotes.
+    for (const auto& [mark, comma, text] :
+         {Form{"", ",", "\"😀王\r\n😀\""}, Form{"", ",", "\"\x94\x39\xFC\x36\xCD\xF5\r\n\x94\x39\xFC\x36\""},
+          Form{"\xFF\xFE", ",\0"s, "\"\0\x3D\xD8\0\xDE\x8B\x73\r\0\n\0\x3D\xD8\0\xDE\"\0"s},
+          Form{"\xFE\xFF", "\0,"s, "\0\"\xD8\x3D\xDE\0\x73\x8B\0\r\0\n\xD8\x3D\xDE\0\0\""s}}) {
+        for (const std::size_t cut : {kPiece, 2 * kPiece}) {
+            for (std::size_t before = 0; before <= text.size(); before += comma.size()) {
+                const std::string head = repeated_text(comma, (cut - before) / comma.size());
+                const app::Sheet sheet = app::read_csv(mark + head + text, gb18030).finish();
+                ASSERT_EQ(sheet.records.size(), 1U) << cut << ' ' << before;
+                EXPECT_EQ(sheet.records[0].cells.back(), "😀王\r\n😀") << cut << ' ' << before;
+            }
+        }
+    }
+}
+
+// Returns the result, and expects that the work has paused at least `count` times.
+template <class T>
+T result_after_pauses(app::Resumable<T> work, std::size_t count) {
+    std::size_t pauses = 0;
+    while (!work.step())
+        ++pauses;
+    EXPECT_GE(pauses, count);
+    return std::move(work.result());
+}
+
+TEST(LongCsv, one_long_cell_is_read_copied_and_written_in_many_steps) {
+    constexpr std::size_t kPieces = 16;
+    const std::string text(kPieces * kPiece, 'y');
+    const std::vector<std::pair<std::string, std::string>> cases{
+        {text, text}, {"\"\"\"" + text + ",\"", '"' + text + ','}, {'"' + text, '"' + text}};
+    for (const auto& [written, cell] : cases) {
+        const std::string csv = "a," + written + ",b";
+        // Decoding takes a pass, and splitting another.
+        const app::Sheet sheet = result_after_pauses(app::read_csv(csv), 2 * kPieces - 2);
+        const std::string again = result_after_pauses(app::write_csv(sheet), kPieces - 1);
+        for (const app::Sheet& same :
+             {sheet, result_after_pauses(app::copy_of(sheet), kPieces - 1), app::read_csv(again).finish()}) {
+            ASSERT_EQ(same.records.size(), 1U);
+            EXPECT_TRUE(same.records[0].cells == (std::vector<std::string>{"a", cell, "b"}));
+        }
+    }
+}
+
 TEST(LongCsv, names_the_first_line_that_is_not_unicode) {
     const std::string bytes = repeated_text("a,b,c,d,e,f\r\n", 19'999) + "\xB1\xE8\xB9\xCE\xC1\xD8\r\n";
     const auto* korean = &*std::ranges::find(app::kLegacyEncodings, "euc-kr", &app::LegacyEncoding::name);
