@@ -16,6 +16,9 @@ using MetadataOutcome = GradescopeMetadata::Outcome;
 
 constexpr std::size_t kMaxGroupMembers = 50;
 constexpr std::size_t kMaxSubmitterFieldBytes = 300;
+// Neither library can pause: libyaml within a value, and that of JSON within a file. docs/homework.md states this
+// limit.
+constexpr std::size_t kMaxBytesAtOnce = std::size_t{1} << 20U;
 
 void set_field(Account& account, std::string_view key, const std::string& value) {
     if (value.size() > kMaxSubmitterFieldBytes) return;
@@ -40,7 +43,11 @@ std::string scalar_text(const yaml_event_t& event) {
 
 // An autograder gets a single submission, in a folder named "submission".
 GradescopeMetadata read_autograder_metadata(std::string_view json, std::size_t max_submitters) {
-    const auto parsed = file::parse_json(json);
+    // The students precede the results of their earlier submissions, which may have any size.
+    const bool is_long = json.size() > kMaxBytesAtOnce;
+    const std::size_t end = json.substr(0, kMaxBytesAtOnce).find("\"previous_submissions\"");
+    if (is_long && end == std::string_view::npos) return {.outcome = MetadataOutcome::TooLarge};
+    const auto parsed = file::parse_json(is_long ? std::string(json.substr(0, end)) + "\"\": 0}" : std::string(json));
     if (const auto* problem = std::get_if<file::Problem>(&parsed)) {
         const bool exceeds_limit = problem->message.starts_with("too "); // deeply nested, many keys or many values
         return {.outcome = exceeds_limit ? MetadataOutcome::TooLarge : MetadataOutcome::Malformed};
@@ -48,7 +55,7 @@ GradescopeMetadata read_autograder_metadata(std::string_view json, std::size_t m
     file::FirstProblem ignored; // a value that is missing or of another type is read as empty
     const file::Field users = file::Fields(file::Field(&std::get<file::JsonValue>(parsed), "", ignored))["users"];
     const std::size_t count = users.list("a list").size();
-    if (count > max_submitters) return {.outcome = MetadataOutcome::TooLarge};
+    if (count > max_submitters || (is_long && count == 0)) return {.outcome = MetadataOutcome::TooLarge};
     GradescopeMetadata metadata;
     for (std::size_t i = 0; i < count; ++i) {
         const file::Fields user(users.element(i));
@@ -79,9 +86,9 @@ GradescopeMetadata with_account_ids(GradescopeMetadata metadata) {
 //       :sid: '1815'
 class ExportReader {
   public:
-    ExportReader(std::string_view yaml, std::size_t max_submitters) : max_submitters_(max_submitters) {
+    ExportReader(std::string_view yaml, std::size_t max_submitters) : rest_(yaml), max_submitters_(max_submitters) {
         yaml_parser_initialize(&parser_);
-        yaml_parser_set_input_string(&parser_, reinterpret_cast<const unsigned char*>(yaml.data()), yaml.size());
+        yaml_parser_set_input(&parser_, supply_input, this);
     }
     ExportReader(const ExportReader&) = delete;
     ExportReader& operator=(const ExportReader&) = delete;
@@ -89,16 +96,16 @@ class ExportReader {
 
     Resumable<MetadataOutcome> read() {
         constexpr std::size_t kMaxDepth = 64;
-        std::size_t position = 0; // in characters
         for (bool is_at_end = false; !is_at_end;) {
             yaml_event_t event;
-            if (yaml_parser_parse(&parser_, &event) == 0) co_return MetadataOutcome::Malformed;
+            supplied_bytes_ = 0;
+            if (yaml_parser_parse(&parser_, &event) == 0)
+                co_return supplied_bytes_ > kMaxBytesAtOnce ? MetadataOutcome::TooLarge : MetadataOutcome::Malformed;
             is_at_end = event.type == YAML_STREAM_END_EVENT;
-            const std::size_t begin = std::exchange(position, std::max(position, event.end_mark.index));
             handle(event);
             yaml_event_delete(&event);
             if (path_.size() > kMaxDepth || count_ > max_submitters_) co_return MetadataOutcome::TooLarge;
-            co_await Effort{position - begin};
+            co_await Effort{supplied_bytes_};
         }
         co_return MetadataOutcome::Read;
     }
@@ -110,6 +117,15 @@ class ExportReader {
         bool is_mapping = false;
         std::optional<std::string> key = {}; // set while its value is being read
     };
+
+    // libyaml calls this for a few kilobytes at a time, and fails if it returns 0.
+    static int supply_input(void* data, unsigned char* buffer, std::size_t capacity, std::size_t* size) {
+        auto& self = *static_cast<ExportReader*>(data);
+        *size = self.rest_.copy(reinterpret_cast<char*>(buffer), capacity);
+        self.rest_.remove_prefix(*size);
+        self.supplied_bytes_ += *size;
+        return self.supplied_bytes_ <= kMaxBytesAtOnce ? 1 : 0;
+    }
 
     void handle(const yaml_event_t& event) {
         switch (event.type) {
@@ -152,6 +168,8 @@ class ExportReader {
     }
 
     yaml_parser_t parser_{};
+    std::string_view rest_;
+    std::size_t supplied_bytes_ = 0; // for the current event
     std::size_t max_submitters_;
     std::size_t count_ = 0;
     std::vector<Collection> path_;
@@ -162,7 +180,7 @@ class ExportReader {
 
 Resumable<GradescopeMetadata> read_gradescope_metadata(std::string_view text, std::size_t max_submitters) {
     if (text.starts_with(kByteOrderMark)) text.remove_prefix(kByteOrderMark.size());
-    const std::size_t first = text.find_first_not_of(" \t\r\n");
+    const std::size_t first = text.substr(0, kMaxBytesAtOnce).find_first_not_of(" \t\r\n");
     const bool is_json = first != std::string_view::npos && text[first] == '{';
     if (is_json) co_return with_account_ids(read_autograder_metadata(text, max_submitters));
     ExportReader reader(text, max_submitters);

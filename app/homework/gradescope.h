@@ -9,7 +9,7 @@ struct GradescopeMetadata {
     enum class Outcome : std::uint8_t {
         Read,
         Malformed, // `submitters` may have some of those before the error
-        TooLarge,  // it has too many submitters, or is nested too deeply; ignore `submitters`
+        TooLarge,  // it has too many submitters, a value that is too long, or too many levels; ignore `submitters`
     };
     Submitters submitters = {}; // by the names of the folders beside the file
     Outcome outcome = Outcome::Read;

@@ -9,6 +9,8 @@
 namespace app {
 namespace {
 
+constexpr std::size_t kMaxXlsxCellBytes = std::size_t{4} << 20U; // docs/homework.md states it; Excel allows far less
+
 std::string without_xlsx_escapes(std::string_view rest) {
     // Excel escapes a carriage return in this way.
     constexpr std::string_view kCarriageReturn = "_x000D_";
@@ -64,6 +66,7 @@ class XlsxVisitor : public XmlVisitor {
     void text(std::string_view parent_name, std::string_view text) override {
         if (open_pronunciations_ == 0 && (parent_name == "t" || parent_name == "v")) text_ += text;
     }
+    bool is_full() const override { return text_.size() > kMaxXlsxCellBytes; }
 
   protected:
     std::string take_text() { return without_xlsx_escapes(std::exchange(text_, {})); }
@@ -81,7 +84,7 @@ class SharedStringsVisitor : public XlsxVisitor {
         XlsxVisitor::end(name);
         if (name == "si") strings_.push_back(take_text());
     }
-    bool is_full() const override { return strings_.size() > kMaxSheetCells; }
+    bool is_full() const override { return XlsxVisitor::is_full() || strings_.size() > kMaxSheetCells; }
 
   private:
     std::vector<std::string>& strings_;
@@ -113,7 +116,7 @@ class SheetVisitor : public XlsxVisitor {
         text_bytes_ += record_.cells.back().size();
         sheet_.update_size(earlier_cells_ + record_.cells.size(), text_bytes_, max_size_);
     }
-    bool is_full() const override { return sheet_.is_cut_off; }
+    bool is_full() const override { return XlsxVisitor::is_full() || sheet_.is_cut_off; }
 
     Sheet take_sheet() {
         sheet_.end_record(record_);

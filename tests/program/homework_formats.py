@@ -1,6 +1,7 @@
 """raftarium mark guesses no encoding, and reads XML and YAML by their standards."""
 
 import base64
+import json
 import os
 import pathlib
 import unittest
@@ -83,6 +84,22 @@ class Formats(MarkCommand):
                "a.docx": packed({"word/document.xml": f"<w:t>答案 {LINE[2]}</w:t>".encode("gbk")})})
         self.assertEqual(sorted(self.rows("status file", "form.xlsx", "a.docx")),
                          [("marked", "a.docx"), ("unreadable", "form.xlsx")])
+
+    def test_a_value_that_cannot_be_read_in_parts_has_a_limit(self):
+        for mebibytes, status in ((3, "marked"), (5, "too_large")):
+            write({"form.xlsx": workbook([LINE[1], "x" * (mebibytes << 20)], [shared(0)])})
+            self.assertEqual(self.rows("status", "form.xlsx"), [(status,)])
+        for kibibytes, rows in ((900, [("1", "marked")]), (1100, [(None, "marked"), (None, "too_large")])):
+            metadata = f"a:\n  :submitters:\n  - :sid: 1\n  :output: {'x' * (kibibytes << 10)}\n"
+            write({"e/a/a.txt": LINE[1], "e/submission_metadata.yml": metadata})
+            self.assertEqual(self.rows("id status", "e"), rows)
+
+    def test_an_autograder_finds_its_student_before_any_amount_of_earlier_results(self):
+        users, results = {"users": [{"sid": "7"}]}, {"previous_submissions": [{"output": "x" * (2 << 20)}]}
+        write({"submission/a.txt": LINE[1], "submission_metadata.json": json.dumps(users | results)})
+        self.assertEqual(self.rows("id status", "."), [("7", "marked")])
+        write({"submission_metadata.json": json.dumps(results | users)})
+        self.assertIn(("too_large",), self.rows("status", "."))
 
     def test_odd_xml_is_neither_expanded_nor_fatal(self):
         documents = {"cut": "<w:p><w:t>Here:</w:t><", "open": f"<w:t>{LINE[1]}</w:t><w:p>",
