@@ -4,6 +4,7 @@ file(GLOB_RECURSE assets CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/assets/*.json* 
 add_executable(raftarium ${platform} ${web})
 target_link_libraries(raftarium PRIVATE app_ui imgui_opengl3)
 raftarium_keep_small(raftarium)
+set_source_files_properties(platform/web/memory.cpp PROPERTIES COMPILE_OPTIONS "-mbulk-memory;-fno-builtin")
 set_target_properties(raftarium PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_SOURCE_DIR}/build-web
   LINK_DEPENDS "${assets}")
 target_link_options(raftarium PRIVATE
