@@ -39,9 +39,11 @@ class Program {
     // Frames must then go on at full rate, even if nobody sees them.
     bool is_working() const;
 
-    // Returns whether there is input that no frame has handled yet. If so, the next frame must follow immediately, and
-    // the current one need not be painted.
+    // Returns whether there is input that no frame has handled yet. If so, the next frame must follow immediately.
     bool has_pending_input() const { return InputQueue::has_pending_input() || accessibility_.has_requests(); }
+    // Returns whether the current frame need not be painted, because the next one follows at once. A long job works in
+    // each frame, so several of them without painting would stall the window.
+    bool may_skip_painting() const { return has_pending_input() && !is_working(); }
 
     // Lets real time pass without a frame, while the run is paused. Returns whether the picture has changed.
     bool idle(double seconds);

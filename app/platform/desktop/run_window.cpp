@@ -26,7 +26,7 @@ namespace {
 constexpr int kFramesToSettle = 6;
 constexpr double kFrameTime = 1.0 / 60;
 // Seconds after which a frame is painted even if more input is waiting.
-constexpr double kMaxUnpaintedTime = 0.1;
+constexpr double kMaxUnpaintedTime = 0.05;
 // The longest sleep, in seconds. Even if nothing moves, the program wakes up occasionally in case it missed an event.
 constexpr double kMaxSleep = 60;
 constexpr double kTextCursorBlink = 0.2;
@@ -59,7 +59,7 @@ void draw(Program& program, Window& window, double seconds, const FrameReader& r
         ImGui::NewFrame();
         program.frame(seconds);
         do_window_actions(program, window);
-        if (!program.has_pending_input() || window.wants_close() || Window::seconds() > deadline) break;
+        if (!program.may_skip_painting() || window.wants_close() || Window::seconds() > deadline) break;
         window.skip_frame();
         seconds = 0;
     }

@@ -201,7 +201,7 @@ void Page::draw(double since_last, double run_seconds, int width, int height, fl
         ImGui::NewFrame();
         run_program(run_seconds);
         do_window_actions();
-        if (!program_.has_pending_input() || unpainted == kMaxUnpaintedFrames) break;
+        if (!program_.may_skip_painting() || unpainted == kMaxUnpaintedFrames) break;
         renderer_->skip_frame();
         since_last = run_seconds = 0;
     }
