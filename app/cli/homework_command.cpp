@@ -332,10 +332,12 @@ int print_worksheets(const HomeworkOptions& options, const Assignment& assignmen
                                {"--key", options.key, worksheets_format(/*is_answer_key=*/true)}},
                    .force = options.force});
     const Language& language = languages.get(options.language);
-    const std::string sheets = worksheets_html(assignment, options.variants, /*is_answer_key=*/false, language);
+    const std::string sheets =
+        write_worksheets(assignment, options.variants, /*is_answer_key=*/false, language).finish().text;
     const int code = write_output(options.out, sheets, kExitSuccess);
     if (code != kExitSuccess || options.key.empty()) return code;
-    const std::string answers = worksheets_html(assignment, options.variants, /*is_answer_key=*/true, language);
+    const std::string answers =
+        write_worksheets(assignment, options.variants, /*is_answer_key=*/true, language).finish().text;
     return write_output(options.key, answers, kExitSuccess);
 }
 

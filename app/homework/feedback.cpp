@@ -121,27 +121,32 @@ Resumable<std::string> hand_in_html(const Assignment& assignment, const HandInRo
     co_return html;
 }
 
-} // namespace
-
-Resumable<ExportedText> feedback_page(const Marking& marking, std::size_t student, const Language& language) {
-    const Assignment& assignment = *marking.assignment();
-    const std::vector<const HandInRow*> rows = marking.rows_of(student);
+Resumable<ExportedText> page_of_rows(Assignment assignment, std::vector<HandInRow> rows, const Language& language) {
     const std::string title =
-        lesson::strip_markup(localized_text(assignment.title, language.code)) + " · " + row_title(*rows.front());
+        lesson::strip_markup(localized_text(assignment.title, language.code)) + " · " + row_title(rows.front());
     std::string body;
-    for (const HandInRow* row : rows) {
-        if (row->status == HandInStatus::Duplicate) continue;
-        const std::string html = co_await hand_in_html(assignment, *row, title, language);
+    for (const HandInRow& row : rows) {
+        if (row.status == HandInStatus::Duplicate) continue;
+        const std::string html = co_await hand_in_html(assignment, row, title, language);
         body += html;
     }
     // A duplicate has no marks of its own, but may come from a namesake who has given the same answers.
     if (body.empty()) {
-        HandInRow marked = *rows.front();
+        HandInRow marked = rows.front();
         co_await mark_row(assignment, marked);
         body = co_await hand_in_html(assignment, marked, title, language);
     }
-    ExportedText page{feedback_file_name(*rows.front()), html_document(language.code, title, kFeedbackCss, body)};
+    ExportedText page{feedback_file_name(rows.front()), html_document(language.code, title, kFeedbackCss, body)};
     co_return page;
+}
+
+} // namespace
+
+Resumable<ExportedText> feedback_page(const Marking& marking, std::size_t student, const Language& language) {
+    std::vector<HandInRow> rows;
+    for (const HandInRow* row : marking.rows_of(student))
+        rows.push_back(*row);
+    return page_of_rows(*marking.assignment(), std::move(rows), language);
 }
 
 } // namespace app

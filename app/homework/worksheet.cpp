@@ -8,6 +8,7 @@
 #include "app/homework/question_html.h"
 #include "app/practice/practice_text.h"
 #include "app/practice/quiz_text.h"
+#include "app/system/file_system.h"
 #include "raft/core/join.h"
 #include "raft/file/text/typed_text.h"
 #include "render/scene/sentence.h"
@@ -71,13 +72,15 @@ struct PaperTask {
     std::vector<practice::Quiz> quizzes;
 };
 
-std::vector<PaperTask> tasks_of_sheet(const Assignment& assignment, int sheet) {
+Resumable<std::vector<PaperTask>> tasks_of_sheet(const Assignment& assignment, int sheet) {
+    const std::string student = "worksheet " + std::to_string(sheet);
     std::vector<PaperTask> tasks;
     for (const Exercise& exercise : assignment.exercises) {
-        auto quizzes = quizzes_of(assignment, exercise, "worksheet " + std::to_string(sheet));
+        std::vector<practice::Quiz> quizzes = co_await quizzes_in_steps(assignment, exercise, student);
         if (!quizzes.empty()) tasks.push_back({&exercise, std::move(quizzes)});
+        co_await kStepEffort; // it has run the engine
     }
-    return tasks;
+    co_return tasks;
 }
 
 // Adds the logs and the facts of one question. In a sequence of messages only the first question shows the node's
@@ -223,14 +226,15 @@ bool has_paper_questions(const Assignment& assignment) {
     });
 }
 
-std::string worksheets_html(const Assignment& assignment, int variants, bool is_answer_key, const Language& language) {
+Resumable<ExportedText> write_worksheets(Assignment assignment, int variants, bool is_answer_key,
+                                         const Language& language) {
     const render::Catalog& catalog = language.catalog;
     const std::string title = lesson::strip_markup(localized_text(assignment.title, language.code));
     std::string body;
     std::string answers;
     std::vector<PaperTask> tasks;
     for (int sheet = 1; sheet <= variants; ++sheet) {
-        tasks = tasks_of_sheet(assignment, sheet);
+        tasks = co_await tasks_of_sheet(assignment, sheet);
         body += sheet_html(title, sheet, columns_of(blocks_of(assignment, tasks, is_answer_key, language)),
                            is_answer_key, catalog);
         answers += answer_row(sheet, tasks, catalog);
@@ -239,7 +243,10 @@ std::string worksheets_html(const Assignment& assignment, int variants, bool is_
         body.insert(0, page_html(title, catalog.get("sheet.all_answers"), "",
                                  answer_table(answers, variants, tasks.size(), catalog)));
     }
-    return html_document(language.code, title, kWorksheetCss, body);
+    ExportedText file{
+        file_stem(assignment.title.in(language.code)) + (is_answer_key ? "-key.html" : "-worksheets.html"),
+        html_document(language.code, title, kWorksheetCss, body)};
+    co_return file;
 }
 
 } // namespace app

@@ -4,6 +4,7 @@
 
 #include "app/framework/ui/widgets.h"
 #include "app/homework/ui/assignment_screen.h"
+#include "app/homework/ui/background_jobs.h"
 #include "app/homework/ui/marks_screen.h"
 #include "app/homework/worksheet.h"
 #include "app/system/file_system.h"
@@ -36,7 +37,7 @@ bool EditorScreen::handle(const Action& action, Actions& consequences) {
     } else if (action.is<SaveWebPage>()) {
         consequences.push_back(save_student_page(workspace(), editor().assignment()));
     } else if (const auto* save = action.get_if<SaveAssignmentFile>()) {
-        consequences.emplace_back(file_to_save(save->which));
+        consequences.push_back(save_file(save->which));
     } else if (action.is<ShareStudentCopy>()) {
         consequences.emplace_back(ShareText{student_copy(editor().assignment())});
     } else if (action.is<TryAssignment>()) {
@@ -90,24 +91,19 @@ void EditorScreen::open_file(const OpenAssignment& open, Actions& consequences) 
 
 Action EditorScreen::save_teacher_copy(std::string known_path) const {
     if (!editor().is_complete()) return ShowNotice{{.key = "teacher.incomplete"}};
-    OfferTextFile file = file_to_save(AssignmentFile::TeacherCopy);
-    file.known_path = std::move(known_path);
-    return file;
+    return OfferTextFile{file_name("-teacher.json"), editor().text(), std::move(known_path)};
 }
 
-OfferTextFile EditorScreen::file_to_save(AssignmentFile which) const {
-    const Language& language = workspace().language();
-    const std::string stem = file_stem(editor().draft().title.in(language.code));
-    const auto worksheets = [&](bool has_answers) {
-        return worksheets_html(editor().assignment(), editor().draft().worksheets, has_answers, language);
-    };
-    switch (which) {
-        case AssignmentFile::TeacherCopy: return {stem + "-teacher.json", editor().text()};
-        case AssignmentFile::StudentCopy: return {stem + "-students.json", student_copy(editor().assignment())};
-        case AssignmentFile::Worksheets: return {stem + "-worksheets.html", worksheets(false)};
-        case AssignmentFile::Key: return {stem + "-key.html", worksheets(true)};
-    }
-    return {};
+Action EditorScreen::save_file(AssignmentFile which) const {
+    if (which == AssignmentFile::TeacherCopy) return save_teacher_copy("");
+    if (which == AssignmentFile::StudentCopy)
+        return OfferTextFile{file_name("-students.json"), student_copy(editor().assignment())};
+    return offer_when_written(workspace(), write_worksheets(editor().assignment(), editor().draft().worksheets,
+                                                            which == AssignmentFile::Key, workspace().language()));
+}
+
+std::string EditorScreen::file_name(std::string_view ending) const {
+    return file_stem(editor().draft().title.in(workspace().language().code)).append(ending);
 }
 
 void EditorScreen::draw_page(const PageContext& context) {

@@ -32,7 +32,8 @@ class EditorScreen final : public PageScreen, public HasOwnCommands {
     bool change_assignment(const Action& action);
     void open_file(const OpenAssignment& open, Actions& consequences);
     Action save_teacher_copy(std::string known_path) const;
-    OfferTextFile file_to_save(AssignmentFile which) const;
+    Action save_file(AssignmentFile which) const;
+    std::string file_name(std::string_view ending) const;
     void draw_buttons(const PageContext& context) const;
     void draw_status(const Style& style) const;
 

@@ -1,8 +1,8 @@
 // What homework offers to the program, and where an assignment or a hand-in goes if the top screen has not taken it.
 #include "app/framework/feature.h"
 #include "app/homework/ui/assignment_screen.h"
+#include "app/homework/ui/background_jobs.h"
 #include "app/homework/ui/editor_screen.h"
-#include "app/homework/ui/file_peeks.h"
 #include "app/homework/ui/marks_screen.h"
 #include "app/homework/ui/new_challenge_screen.h"
 #include "app/homework/ui/run_drafts.h"
@@ -223,7 +223,7 @@ Feature homework_feature() {
         .has_work_in_memory =
             [](const Workspace& workspace) { return workspace.shared.get<Teaching>().has_hand_ins(); },
         .apply = apply_homework_action,
-        .make_service = make_peek_service,
+        .make_service = make_background_job_service,
     };
 }
 

@@ -10,9 +10,9 @@
 #include "app/homework/marks_files.h"
 #include "app/homework/review.h"
 #include "app/homework/ui/assignment_screen.h"
+#include "app/homework/ui/background_jobs.h"
 #include "app/homework/ui/editor_screen.h"
 #include "app/homework/ui/encoding_choice.h"
-#include "app/homework/ui/file_peeks.h"
 #include "app/homework/ui/review_screen.h"
 #include "raft/core/join.h"
 

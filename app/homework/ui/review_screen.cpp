@@ -8,6 +8,7 @@
 #include "app/framework/ui/widgets.h"
 #include "app/homework/feedback.h"
 #include "app/homework/teaching.h"
+#include "app/homework/ui/background_jobs.h"
 #include "app/practice/ui/challenge_view.h"
 #include "app/practice/ui/code_listing.h"
 #include "app/practice/ui/quiz_widgets.h"
@@ -57,7 +58,11 @@ bool ReviewScreen::is_obsolete() const {
 
 // Returns nullptr if the row has no points.
 const TaskReview* ReviewScreen::review() const {
-    return reviews_.empty() ? nullptr : &reviews_.at(workspace().language().code);
+    if (row().tasks.empty()) return nullptr;
+    const Language& language = workspace().language();
+    const auto [entry, is_new] = reviews_.try_emplace(language.code);
+    if (is_new) entry->second = review_task(assignment(), row(), task_, language).finish();
+    return &entry->second;
 }
 
 // Returns the index into Marking::Results::students. The row must have a student.
@@ -81,10 +86,6 @@ void ReviewScreen::review_current_task() {
     const Answer earlier_moves = run_ ? run_->answer() : Answer();
     reviews_.clear();
     run_.reset();
-    if (!row().tasks.empty()) {
-        for (const Language& language : workspace().languages.all())
-            reviews_[language.code] = review_task(assignment(), row(), task_, language).finish();
-    }
     if (review() != nullptr && !review()->moves.empty()) {
         const Exercise& exercise = assignment().exercises[task_];
         ChallengePlayer player(exercise, row().answer_to(exercise), /*is_homework=*/true, workspace().languages);
@@ -117,8 +118,8 @@ bool ReviewScreen::handle(const Action& action, Actions& consequences) {
         workspace().shared.get<Teaching>().undo_choice(job_, row_);
         consequences.emplace_back(GoBack{});
     } else if (action.is<SaveStudentFeedback>()) {
-        const ExportedText page = feedback_page(job_.marking(), student_index(), workspace().language()).finish();
-        consequences.emplace_back(OfferTextFile{page.file_name, page.text});
+        consequences.push_back(
+            offer_when_written(workspace(), feedback_page(job_.marking(), student_index(), workspace().language())));
     } else {
         return false;
     }

@@ -44,9 +44,9 @@ class ReviewScreen final : public PageScreen, public Animated {
     MarkingJob& job_;
     std::size_t row_;
     std::size_t task_;
-    std::string student_;                       // see HandInRow::identity()
-    bool is_chosen_ = false;                    // see Marking::is_chosen()
-    std::map<std::string, TaskReview> reviews_; // by language; empty if the row has no points
+    std::string student_;                               // see HandInRow::identity()
+    bool is_chosen_ = false;                            // see Marking::is_chosen()
+    mutable std::map<std::string, TaskReview> reviews_; // by language; review() fills it
     std::optional<ChallengePlayer> run_;
     ChallengePlayback playback_;
     render::LayoutCache node_positions_;

@@ -88,10 +88,11 @@ TEST(Homework, goes_from_the_teacher_to_three_students_and_back) {
 TEST(Homework, worksheets_keep_the_title_as_text_and_only_the_key_has_answers) {
     app::Assignment assignment{.exercises = {{.id = "who", .task = {lesson::QuestionKind::Electable}}}};
     assignment.title.add("en", "<script>");
-    const std::string sheets = app::worksheets_html(assignment, 3, false, languages().get("en"));
+    const std::string sheets = app::write_worksheets(assignment, 3, false, languages().get("en")).finish().text;
     EXPECT_THAT(sheets, testing::AllOf(HasSubstr("&lt;script&gt;</span> · sheet 3"), Not(HasSubstr("<script>")),
                                        Not(HasSubstr("can get the votes"))));
-    EXPECT_THAT(app::worksheets_html(assignment, 3, true, languages().get("en")), HasSubstr("can get the votes"));
+    EXPECT_THAT(app::write_worksheets(assignment, 3, true, languages().get("en")).finish().text,
+                HasSubstr("can get the votes"));
 }
 
 TEST(Homework, nine_questions_take_one_leaf_with_the_name_and_number_on_both_sides) {
@@ -99,7 +100,7 @@ TEST(Homework, nine_questions_take_one_leaf_with_the_name_and_number_on_both_sid
     for (int count = 1; count <= 9; ++count) {
         assignment.exercises.push_back(
             {.id = std::to_string(count), .task = {static_cast<lesson::QuestionKind>(count % 5 + 1)}});
-        const std::string sheets = app::worksheets_html(assignment, 2, false, languages().get("en"));
+        const std::string sheets = app::write_worksheets(assignment, 2, false, languages().get("en")).finish().text;
         EXPECT_EQ(occurrences(sheets, "<section>"), 4U); // two sheets with two sides each
         EXPECT_EQ(occurrences(sheets, "sheet 2</h1>Name:"), 2U);
     }
@@ -108,7 +109,7 @@ TEST(Homework, nine_questions_take_one_leaf_with_the_name_and_number_on_both_sid
         exercise.task = {lesson::QuestionKind::Electable};
         row += "<td>" + right_answer(assignment, exercise, "worksheet 2").front() + "</td>";
     }
-    const std::string key = app::worksheets_html(assignment, 2, true, languages().get("en"));
+    const std::string key = app::write_worksheets(assignment, 2, true, languages().get("en")).finish().text;
     EXPECT_THAT(key.substr(0, key.find("</section>")), HasSubstr(row));
 }
 

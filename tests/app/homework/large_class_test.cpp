@@ -1,8 +1,11 @@
 // A large download is read and compared over many frames, and the teacher can act in between.
 #include <gmock/gmock.h>
 
+#include "app/homework/feedback.h"
 #include "app/homework/homework_files.h"
 #include "app/homework/marks_files.h"
+#include "app/homework/ui/background_jobs.h"
+#include "app/homework/worksheet.h"
 #include "tests/app/homework/homework_helpers.h"
 #include "tests/app/homework/sample_class.h"
 
@@ -29,7 +32,7 @@ class LargeClass : public testing::Test {
         return path;
     }
 
-    static void wait_for_peek(Interface& ui) {
+    static void wait_for_jobs(Interface& ui) {
         ASSERT_TRUE(ui.program().is_working());
         while (ui.program().is_working())
             ui.run_frames(1);
@@ -118,7 +121,7 @@ TEST_F(LargeClass, files_open_in_the_order_in_which_they_came) {
     Interface ui;
     ui.program().apply(app::OpenFile{written("form.csv", form_of(400))});
     ui.program().apply(app::OpenFile{teacher_copy()});
-    wait_for_peek(ui);
+    wait_for_jobs(ui);
     EXPECT_THAT(totals_of(ui), testing::SizeIs(400));
 }
 
@@ -136,7 +139,7 @@ TEST_F(LargeClass, a_form_is_opened_in_the_background_and_finds_its_assignment) 
     ui.apply(app::OpenFile{teacher_copy()});
     ui.apply(app::OpenFile{stored_file("practice/assignment.json")});
     ui.program().apply(app::OpenDropped{{written("form.csv", form_of(400))}});
-    wait_for_peek(ui);
+    wait_for_jobs(ui);
     EXPECT_FALSE(ui.overlays().notice);
     EXPECT_THAT(totals_of(ui), testing::AllOf(testing::SizeIs(400), testing::Each(0)));
 }
@@ -146,7 +149,7 @@ TEST_F(LargeClass, a_hand_in_at_the_end_of_a_long_document_lets_its_student_cont
     document.add("word/document.xml", "<w:t>" + std::string(600'000, ' ') + hand_in_of(7) + "</w:t>");
     Interface ui;
     ui.program().apply(app::OpenFile{written("essay.docx", document.finish())});
-    wait_for_peek(ui);
+    wait_for_jobs(ui);
     const auto& screen = screen_as<app::MarksScreen>(ui);
     ASSERT_EQ(screen.marking().received().size(), 1U);
     open_as_file(ui, "students.json", app::student_copy(assignment));
@@ -158,8 +161,48 @@ TEST_F(LargeClass, a_long_file_without_hand_ins_still_opens_as_a_run) {
     Interface ui;
     const std::string path = written("run.json", R"({"raftarium": 1,)" + std::string(600'000, '\n') + R"("nodes": 3})");
     ui.program().apply(app::OpenFile{path});
-    wait_for_peek(ui);
+    wait_for_jobs(ui);
     EXPECT_EQ(ui.world().node_count(), 3);
+}
+
+TEST_F(LargeClass, a_file_that_is_written_in_the_background_never_replaces_the_one_that_is_being_saved) {
+    const auto slow_file = [](std::string text) -> app::Resumable<app::ExportedText> {
+        co_await app::kStepEffort;
+        app::ExportedText file{"file.html", std::move(text)};
+        co_return file;
+    };
+    Interface ui;
+    const app::Workspace& workspace = ui.program().workspace();
+    // They wait for this file, which turns out to have no hand-ins.
+    ui.program().apply(app::OpenFile{written("run.json", R"({"raftarium": 1)" + std::string(600'000, '\n') + '}')});
+    ui.program().apply(app::offer_when_written(workspace, slow_file("questions")));
+    ui.program().apply(app::offer_when_written(workspace, slow_file("answers")));
+    for (const std::string text : {"questions", "answers"}) {
+        wait_for_jobs(ui);
+        ASSERT_EQ(ui.overlays().dialog, app::Dialog::SaveText);
+        ui.program().apply(app::SaveTextFile{(folder.path() / text).string()});
+        EXPECT_EQ(read_text_file(folder.path() / text), text);
+    }
+}
+
+TEST_F(LargeClass, worksheets_and_feedback_are_written_in_steps_from_what_was_there_at_the_start) {
+    const app::Language& english = languages().get("en");
+    auto marking = std::make_unique<app::Marking>();
+    marking->set_assignment(assignment);
+    marking->add(app::read_download({written("a.txt", hand_in_of(1))}));
+    table_of(*marking);
+    const std::string page = app::feedback_page(*marking, 0, english).finish().text;
+    const std::string key = app::write_worksheets(assignment, 3, /*is_answer_key=*/true, english).finish().text;
+    app::Resumable<app::ExportedText> writing_page = app::feedback_page(*marking, 0, english);
+    app::Resumable<app::ExportedText> writing_key =
+        app::write_worksheets(*marking->assignment(), 3, /*is_answer_key=*/true, english);
+    marking.reset();
+    for (std::size_t task = 0; task < assignment.exercises.size(); ++task) {
+        EXPECT_FALSE(writing_page.step());
+        EXPECT_FALSE(writing_key.step());
+    }
+    EXPECT_EQ(std::move(writing_page).finish().text, page);
+    EXPECT_EQ(std::move(writing_key).finish().text, key);
 }
 
 } // namespace

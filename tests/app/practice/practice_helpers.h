@@ -84,6 +84,8 @@ inline Setup phone(const std::filesystem::path& folder = {}) {
 
 inline void save_as(Interface& ui, std::string_view button, const std::filesystem::path& path) {
     ui.click(button);
+    while (ui.program().is_working())
+        ui.run_frames(1);
     ASSERT_EQ(ui.overlays().dialog, app::Dialog::SaveText);
     ui.apply(app::SaveTextFile{path.string()});
     ui.apply(app::DismissNotice{});
