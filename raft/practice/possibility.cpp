@@ -14,6 +14,8 @@ using detail::SearchOutcome;
 using detail::ShortState;
 using SearchResult = SearchOutcome::Result;
 
+constexpr std::array kExtraLeaders{0, 1, detail::kUnlimitedLeaders, 2, 3, 5}; // the searches share the effort equally
+
 // Blames the election of this term. Each node is assumed to vote with its entries of earlier terms.
 Obstacle obstacle_of_election(const Logs& logs, const LogTree& tree, const LogTree::KnownTerm& known) {
     const auto has_term = [&](const LogRow& row) { return std::ranges::count(row.terms, known.term) > 0; };
@@ -61,7 +63,6 @@ class StateSearches {
 
     // Runs with few extra leaders are tried first. The attempt at a proof precedes the expensive searches.
     Possibility find_run_or_obstacle(std::size_t effort) const {
-        constexpr std::array kExtraLeaders{0, 1, detail::kUnlimitedLeaders, 2, 3, 5};
         for (const int extra_leaders : kExtraLeaders) {
             detail::SearchOptions options{extra_leaders, effort / kExtraLeaders.size()};
             if (extra_leaders == detail::kUnlimitedLeaders) {
@@ -225,6 +226,12 @@ namespace practice::inline abi::detail {
 Possibility possibility_for_quiz(const Logs& logs, std::size_t effort) {
     if (const auto obstacle = plain_obstacle(logs)) return {std::nullopt, obstacle};
     return StateSearches({logs}).find_run_or_obstacle(effort);
+}
+
+bool may_have_obstacle(const Logs& logs, std::size_t effort) {
+    if (plain_obstacle(logs)) return true;
+    return StateSearches({logs}).search({kUnlimitedLeaders, effort / kExtraLeaders.size()}).result ==
+           SearchResult::Impossible;
 }
 
 } // namespace practice::inline abi::detail

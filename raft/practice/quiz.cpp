@@ -117,7 +117,7 @@ struct Candidate {
 
 // One log gets an entry of a new term, so that the logs may have become impossible for a reason that takes elections to
 // see. All nodes are in that term; otherwise leaders without entries would make nearly any logs possible.
-Candidate possible_question(Generator& generator, bool wants_yes) {
+Candidate possible_question(Generator& generator, bool wants_yes, bool must_be_hard) {
     Logs logs = generator.logs();
     const Term term = highest_term(logs) + 1;
     Terms& terms = logs[generator.any_node()].terms;
@@ -127,8 +127,9 @@ Candidate possible_question(Generator& generator, bool wants_yes) {
         row.current_term = term;
     const auto forks = [&](const LogRow& row) { return has_conflict(row.terms, terms); };
     // The question is worth a search only if at least two nodes look as if they could have refused their votes.
-    Possibility possibility =
-        std::ranges::count_if(logs, forks) < 2 ? Possibility{} : detail::possibility_for_quiz(logs, kEffort);
+    if (std::ranges::count_if(logs, forks) < 2) return {};
+    if (must_be_hard && !wants_yes && !detail::may_have_obstacle(logs, kEffort)) return {};
+    Possibility possibility = detail::possibility_for_quiz(logs, kEffort);
     const std::optional<bool> answer = possibility.is_possible();
     if (!answer) return {};
     return {{{.kind = QuizKind::Possible,
@@ -220,17 +221,17 @@ QuizAttempts quiz_attempts(lesson::QuestionKind kind, std::uint64_t seed) {
     // Some kinds have two variants. The coin is tossed once, so that retries do not favor either.
     const bool coin = generator.below(2) == 0;
     return [=, tries = 0]() mutable -> std::optional<std::vector<Quiz>> {
+        const bool must_be_hard = ++tries < kMaxTries;
         Candidate candidate;
         switch (kind) {
-            case lesson::QuestionKind::Possible: candidate = possible_question(generator, coin); break;
+            case lesson::QuestionKind::Possible: candidate = possible_question(generator, coin, must_be_hard); break;
             case lesson::QuestionKind::Electable: candidate = electable_question(generator); break;
             case lesson::QuestionKind::Safe: candidate = safe_question(generator, coin); break;
             case lesson::QuestionKind::Repair: candidate = repair_question(generator); break;
             case lesson::QuestionKind::Reply: candidate = reply_question(generator, coin); break;
             case lesson::QuestionKind::Lead: return std::vector{quiz_of_case("commit-old-term", seed)};
         }
-        ++tries;
-        if (candidate.quizzes.empty() || (tries < kMaxTries && !candidate.is_hard)) return std::nullopt;
+        if (candidate.quizzes.empty() || (must_be_hard && !candidate.is_hard)) return std::nullopt;
         return std::move(candidate.quizzes);
     };
 }
