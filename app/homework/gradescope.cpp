@@ -16,8 +16,7 @@ using MetadataOutcome = GradescopeMetadata::Outcome;
 
 constexpr std::size_t kMaxGroupMembers = 50;
 constexpr std::size_t kMaxSubmitterFieldBytes = 300;
-// Neither library can pause: libyaml within a value, and that of JSON within a file. docs/homework.md states this
-// limit.
+// libyaml cannot pause within a value, nor the JSON parser within a file. docs/homework.md states this limit.
 constexpr std::size_t kMaxBytesAtOnce = std::size_t{1} << 20U;
 
 void set_field(Account& account, std::string_view key, const std::string& value) {
@@ -43,9 +42,10 @@ std::string scalar_text(const yaml_event_t& event) {
 
 // An autograder gets a single submission, in a folder named "submission".
 GradescopeMetadata read_autograder_metadata(std::string_view json, std::size_t max_submitters) {
-    // The students precede the results of their earlier submissions, which may have any size.
+    // The students precede the results of their earlier submissions, which may have any size. So a long file is cut
+    // before that key, and closed with an empty one.
     const bool is_long = json.size() > kMaxBytesAtOnce;
-    const std::size_t end = json.substr(0, kMaxBytesAtOnce).find("\"previous_submissions\"");
+    const std::size_t end = json.substr(0, kMaxBytesAtOnce).find("\"previous_submissions\":");
     if (is_long && end == std::string_view::npos) return {.outcome = MetadataOutcome::TooLarge};
     const auto parsed = file::parse_json(is_long ? std::string(json.substr(0, end)) + "\"\": 0}" : std::string(json));
     if (const auto* problem = std::get_if<file::Problem>(&parsed)) {
@@ -87,8 +87,7 @@ GradescopeMetadata with_account_ids(GradescopeMetadata metadata) {
 class ExportReader {
   public:
     ExportReader(std::string_view yaml, std::size_t max_submitters) : rest_(yaml), max_submitters_(max_submitters) {
-        yaml_parser_initialize(&parser_);
-        yaml_parser_set_input(&parser_, supply_input, this);
+        start_parser();
     }
     ExportReader(const ExportReader&) = delete;
     ExportReader& operator=(const ExportReader&) = delete;
@@ -99,8 +98,14 @@ class ExportReader {
         for (bool is_at_end = false; !is_at_end;) {
             yaml_event_t event;
             supplied_bytes_ = 0;
-            if (yaml_parser_parse(&parser_, &event) == 0)
-                co_return supplied_bytes_ > kMaxBytesAtOnce ? MetadataOutcome::TooLarge : MetadataOutcome::Malformed;
+            const std::string_view earlier_rest = rest_;
+            if (yaml_parser_parse(&parser_, &event) == 0) {
+                if (supplied_bytes_ <= kMaxBytesAtOnce) co_return MetadataOutcome::Malformed;
+                if (!is_after_submitters()) co_return MetadataOutcome::TooLarge;
+                rest_ = earlier_rest.substr(kMaxBytesAtOnce / 2); // libyaml reads ahead, but this is within the value
+                co_await skip_to_next_submission();
+                continue;
+            }
             is_at_end = event.type == YAML_STREAM_END_EVENT;
             handle(event);
             yaml_event_delete(&event);
@@ -117,6 +122,25 @@ class ExportReader {
         bool is_mapping = false;
         std::optional<std::string> key = {}; // set while its value is being read
     };
+
+    void start_parser() {
+        yaml_parser_initialize(&parser_);
+        yaml_parser_set_input(&parser_, supply_input, this);
+    }
+
+    // One student's results must not keep the others from being read, however long they are. Each submission begins a
+    // line without indentation.
+    Resumable<> skip_to_next_submission() {
+        while (!rest_.empty()) {
+            const std::size_t line_end = std::min(rest_.size(), rest_.find('\n'));
+            rest_.remove_prefix(std::min(rest_.size(), line_end + 1));
+            if (rest_.substr(0, 1).find_first_not_of(" \t\r\n") == 0) break;
+            co_await Effort{line_end + 1};
+        }
+        path_.clear();
+        yaml_parser_delete(&parser_);
+        start_parser();
+    }
 
     // libyaml calls this for a few kilobytes at a time, and fails if it returns 0.
     static int supply_input(void* data, unsigned char* buffer, std::size_t capacity, std::size_t* size) {
@@ -152,6 +176,11 @@ class ExportReader {
     bool is_in_submitter() const {
         return path_.size() == 4 && path_[0].key && path_[1].key == ":submitters" && !path_[2].is_mapping &&
                path_[3].is_mapping;
+    }
+
+    bool is_after_submitters() const {
+        return path_.size() >= 2 && path_[0].key && submitters_.contains(*path_[0].key) &&
+               path_[1].key != ":submitters";
     }
 
     // The nodes of a mapping are keys and values in turn. `text` is empty unless the node is a scalar.

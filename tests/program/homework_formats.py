@@ -90,9 +90,16 @@ class Formats(MarkCommand):
             write({"form.xlsx": workbook([LINE[1], "x" * (mebibytes << 20)], [shared(0)])})
             self.assertEqual(self.rows("status", "form.xlsx"), [(status,)])
         for kibibytes, rows in ((900, [("1", "marked")]), (1100, [(None, "marked"), (None, "too_large")])):
-            metadata = f"a:\n  :submitters:\n  - :sid: 1\n  :output: {'x' * (kibibytes << 10)}\n"
+            metadata = f"a:\n  :note: {'x' * (kibibytes << 10)}\n  :submitters:\n  - :sid: 1\n"
             write({"e/a/a.txt": LINE[1], "e/submission_metadata.yml": metadata})
             self.assertEqual(self.rows("id status", "e"), rows)
+
+    def test_the_long_results_of_one_student_hide_nobody_in_gradescopes_metadata(self):
+        outputs = ["x" * (2 << 20), "|\n" + "      a: b\r\n\n" * 200_000, "short", "'" + "y" * (2 << 20) + "'"]
+        metadata = "---\n" + "".join(f"s{number}:\n  :submitters:\n  - :sid: {number}\n  :results:\n    output: {text}\n"
+                                     for number, text in enumerate(outputs, 1))
+        write({"submission_metadata.yml": metadata} | {f"s{number}/a.txt": LINE[number] for number in range(1, 5)})
+        self.assertEqual(self.rows("id status", "."), [(str(number), "marked") for number in range(1, 5)])
 
     def test_an_autograder_finds_its_student_before_any_amount_of_earlier_results(self):
         users, results = {"users": [{"sid": "7"}]}, {"previous_submissions": [{"output": "x" * (2 << 20)}]}
