@@ -255,9 +255,10 @@ Account account_in_record(std::span<const ColumnKind> columns, const Sheet::Reco
     using enum ColumnKind;
     Account account{"form"};
     for (std::size_t column = 0; column < std::min(columns.size(), record.cells.size()); ++column) {
+        const ColumnKind kind = columns[column];
+        if (kind == Other) continue;
         const std::string cell = file::normalize_text(record[column]);
         if (cell.empty() || cell.size() > kMaxNameBytes || cell.find(kUndecodedByte) != std::string::npos) continue;
-        const ColumnKind kind = columns[column];
         // Microsoft Forms writes "anonymous" for an unknown address.
         if (kind == Email && account.email.empty() && cell.find('@') != std::string::npos)
             account.email = file::normalize_name(cell);

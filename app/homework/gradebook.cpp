@@ -133,6 +133,7 @@ std::vector<std::string> Gradebook::assignments() const {
     if (is_moodle_) return {};
     std::vector<std::string> headers;
     for (const std::string& header : sheet_.records.front().cells) {
+        if (header.size() > kMaxHeaderBytes) continue;
         const bool ends_with_id =
             header.ends_with(')') && !trailing_digits(header.substr(0, header.size() - 1)).empty();
         if (ends_with_id) headers.push_back(header);

@@ -34,7 +34,8 @@ Resumable<CellsBeyondAscii> cells_beyond_ascii(std::string_view csv) {
             co_await append_long_text(text, part.text);
             co_await Effort{1};
         }
-        if (text.size() > kMaxBytes) text.clear(); // cutting it short could split a character
+        // No character has a space or a line end among its bytes. Without one, the cell is left out.
+        if (text.size() > kMaxBytes) text.resize(text.find_last_of(" \n", kMaxBytes) + 1);
         if (std::ranges::any_of(text, [](unsigned char byte) { return byte >= 0x80; })) {
             cells.all += text + '\n';
             const bool may_be_name = !is_header && column < kMaxColumns && text.size() <= kMaxNameBytes &&

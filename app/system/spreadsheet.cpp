@@ -64,8 +64,9 @@ Effort Sheet::Record::effort() const {
 
 void Sheet::end_record(Record& record) {
     const std::size_t next_line = record.line + 1;
+    constexpr std::size_t kMaxBlankBytes = std::size_t{1} << 20U; // searching more would take too long for one step
     const auto has_text = [](const std::string& cell) {
-        return cell.size() > kMaxFieldBytes || cell.find_first_not_of(" \t") != std::string::npos;
+        return cell.size() > kMaxBlankBytes || cell.find_first_not_of(" \t") != std::string::npos;
     };
     if (std::ranges::any_of(record.cells, has_text)) records.push_back(std::move(record));
     record = {.line = next_line};

@@ -146,7 +146,7 @@ Resumable<XmlOutcome> walk_xml(std::string xml, XmlVisitor& visitor) {
         if (!is_well_formed) co_return XmlOutcome::Malformed;
         rest.remove_prefix(size);
     }
-    co_return is_decoded&& open.empty() ? XmlOutcome::Read : XmlOutcome::Malformed;
+    co_return (is_decoded && open.empty()) ? XmlOutcome::Read : XmlOutcome::Malformed;
 }
 
 } // namespace app

@@ -36,8 +36,8 @@ enum class XmlOutcome : std::uint8_t {
     TooLarge,
 };
 
-// The XML is in UTF-8, UTF-16 or, if it says so, ISO 8859-1. Anything else is Malformed unless it is all ASCII, but is
-// visited as it is, because its text in ASCII is still right.
+// The XML is read as UTF-8, unless its start shows UTF-16 or declares ISO 8859-1. If it is invalid in that encoding, it
+// is Malformed. It is visited even then, because its text in ASCII is still right.
 Resumable<XmlOutcome> walk_xml(std::string xml, XmlVisitor& visitor);
 
 } // namespace app

@@ -79,7 +79,7 @@ namespace practice::inline abi::detail {
 // Like possibility_of, but without its last attempt to prove the logs impossible. The results must stay the same in
 // every version, because they select the generated questions.
 Possibility possibility_for_quiz(const Logs& logs, std::size_t effort);
-// Returns false if possibility_for_quiz finds no obstacle. It is faster, because it looks for no run.
+// Returns false only if possibility_for_quiz finds no obstacle. It is faster, because it looks for no run.
 bool may_have_obstacle(const Logs& logs, std::size_t effort);
 
 } // namespace practice::inline abi::detail
