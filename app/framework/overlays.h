@@ -79,7 +79,9 @@ struct ShowNotice {
     Notice notice;
     bool yields = false; // it is dropped if another notice is shown
 };
-struct DismissNotice {};
+struct DismissNotice {
+    bool is_by_user = false; // they have pressed its close button
+};
 struct BlankScreen {}; // Stops all motion and turns the window black, until the next key or click.
 
 using OverlayAction = std::variant<ShowDialog, ShowNotice, DismissNotice, BlankScreen>;

@@ -79,7 +79,7 @@ void dismiss_notice_button(const Style& style, Actions& actions) {
     ImGui::PushStyleColor(ImGuiCol_Button, to_u32(render::kNone));
     ImGui::PushStyleColor(ImGuiCol_Text, to_u32(style.theme.surface));
     if (ImGui::Button((std::string(kDismiss) + "###dismiss").c_str(), {button_width(style, kDismiss), 0}))
-        actions.emplace_back(DismissNotice{});
+        actions.emplace_back(DismissNotice{.is_by_user = true});
     name_item(style.text("spoken.close"));
     ImGui::PopStyleColor(2);
 }

@@ -1,5 +1,4 @@
-// Opens or writes files in front of any screen, if that takes longer than a frame. A notice shows meanwhile, and
-// closing it cancels the work.
+// Goes on opening or writing a file in later frames, if that takes long.
 #pragma once
 
 #include "app/framework/feature.h"
@@ -10,11 +9,12 @@ namespace app {
 
 // Returns the action that opens the files as hand-ins, at once or later. Files without any are opened as a run or a
 // lesson, unless `are_for_marking` is set. Returns nullopt if that is known at once, and is left to the caller.
+// A notice shows meanwhile, and closing it cancels the opening.
 std::optional<Action> peek_at_files(const Workspace& workspace, std::vector<std::string> paths, bool are_for_marking);
 
-// Returns the action that asks where to save the file, at once or when it is written. The user may leave the screen
-// meanwhile, so `writing` must not refer to anything that a screen can change.
-Action offer_when_written(const Workspace& workspace, Resumable<ExportedText> writing);
+// Returns the action that asks where to save the file, at once or when it is written. A dialog shows meanwhile, so that
+// the question interrupts nothing else. Closing it cancels the writing.
+Action offer_when_written(Resumable<ExportedText> writing);
 
 std::unique_ptr<Service> make_background_job_service(const Workspace& workspace);
 

@@ -98,8 +98,8 @@ Action EditorScreen::save_file(AssignmentFile which) const {
     if (which == AssignmentFile::TeacherCopy) return save_teacher_copy("");
     if (which == AssignmentFile::StudentCopy)
         return OfferTextFile{file_name("-students.json"), student_copy(editor().assignment())};
-    return offer_when_written(workspace(), write_worksheets(editor().assignment(), editor().draft().worksheets,
-                                                            which == AssignmentFile::Key, workspace().language()));
+    return offer_when_written(write_worksheets(editor().assignment(), editor().draft().worksheets,
+                                               which == AssignmentFile::Key, workspace().language()));
 }
 
 std::string EditorScreen::file_name(std::string_view ending) const {

@@ -119,7 +119,7 @@ bool ReviewScreen::handle(const Action& action, Actions& consequences) {
         consequences.emplace_back(GoBack{});
     } else if (action.is<SaveStudentFeedback>()) {
         consequences.push_back(
-            offer_when_written(workspace(), feedback_page(job_.marking(), student_index(), workspace().language())));
+            offer_when_written(feedback_page(job_.marking(), student_index(), workspace().language())));
     } else {
         return false;
     }

@@ -39,6 +39,15 @@ class LargeClass : public testing::Test {
         ui.run_frames();
     }
 
+    // It is not done before `is_ready` is set.
+    static app::Resumable<app::ExportedText> slow_file(const bool& is_ready) {
+        while (!is_ready) {
+            co_await app::kStepEffort;
+        }
+        app::ExportedText file{"file.html", "worksheets"};
+        co_return file;
+    }
+
     static std::string table_of(app::Marking& marking) {
         while (marking.is_busy())
             marking.step();
@@ -129,9 +138,20 @@ TEST_F(LargeClass, closing_the_notice_cancels_the_opening) {
     Interface ui;
     ui.program().apply(app::OpenFile{written("form.csv", form_of(400))});
     EXPECT_EQ(ui.overlays().notice.value().key, "marks.reading");
-    ui.apply(app::DismissNotice{});
+    ui.program().apply(app::DismissNotice{}); // as a command does, which is no wish to cancel
+    EXPECT_TRUE(ui.program().is_working());
+    ui.program().apply(app::OpenFile{teacher_copy()});
+    ui.program().apply(app::DismissNotice{.is_by_user = true});
     EXPECT_FALSE(ui.program().is_working());
     EXPECT_EQ(&ui.program().screen(), &ui.run());
+}
+
+TEST_F(LargeClass, waiting_input_skips_no_painting_while_a_file_is_read) {
+    Interface ui;
+    ui.queue(ImGuiKey_F12);
+    EXPECT_TRUE(ui.program().may_skip_painting());
+    ui.program().apply(app::OpenFile{written("form.csv", form_of(400))});
+    EXPECT_FALSE(ui.program().may_skip_painting());
 }
 
 TEST_F(LargeClass, a_form_is_opened_in_the_background_and_finds_its_assignment) {
@@ -165,23 +185,24 @@ TEST_F(LargeClass, a_long_file_without_hand_ins_still_opens_as_a_run) {
     EXPECT_EQ(ui.world().node_count(), 3);
 }
 
-TEST_F(LargeClass, a_file_that_is_written_in_the_background_never_replaces_the_one_that_is_being_saved) {
-    const auto slow_file = [](std::string text) -> app::Resumable<app::ExportedText> {
-        co_await app::kStepEffort;
-        app::ExportedText file{"file.html", std::move(text)};
-        co_return file;
-    };
-    Interface ui;
-    const app::Workspace& workspace = ui.program().workspace();
-    // They wait for this file, which turns out to have no hand-ins.
-    ui.program().apply(app::OpenFile{written("run.json", R"({"raftarium": 1)" + std::string(600'000, '\n') + '}')});
-    ui.program().apply(app::offer_when_written(workspace, slow_file("questions")));
-    ui.program().apply(app::offer_when_written(workspace, slow_file("answers")));
-    for (const std::string text : {"questions", "answers"}) {
-        wait_for_jobs(ui);
-        ASSERT_EQ(ui.overlays().dialog, app::Dialog::SaveText);
-        ui.program().apply(app::SaveTextFile{(folder.path() / text).string()});
-        EXPECT_EQ(read_text_file(folder.path() / text), text);
+TEST_F(LargeClass, a_slow_file_is_offered_when_it_is_written_unless_the_teacher_has_stopped_waiting) {
+    for (const std::string_view reaction : {"", "stop", "escape", "open"}) {
+        bool is_ready = false;
+        Interface ui;
+        ui.apply(app::OpenFile{teacher_copy()});
+        ui.apply(app::offer_when_written(slow_file(is_ready)));
+        ui.run_frames();
+        ASSERT_TRUE(ui.exists("stop_writing"));
+        if (reaction == "stop") ui.click("stop_writing");
+        if (reaction == "escape") ui.key(ImGuiKey_Escape);
+        if (reaction == "open") ui.apply(app::OpenDropped{{stored_file("practice/assignment.json")}});
+        is_ready = true;
+        ui.run_frames();
+        EXPECT_FALSE(ui.program().is_working()) << reaction;
+        ASSERT_EQ(ui.overlays().dialog, reaction.empty() ? app::Dialog::SaveText : app::Dialog::None) << reaction;
+        if (!reaction.empty()) continue;
+        ui.apply(app::SaveTextFile{(folder.path() / "file.html").string()});
+        EXPECT_EQ(read_text_file(folder.path() / "file.html"), "worksheets");
     }
 }
 
