@@ -96,8 +96,8 @@ class Formats(MarkCommand):
 
     def test_the_long_results_of_one_student_hide_nobody_in_gradescopes_metadata(self):
         outputs = ["x" * (2 << 20), "|\n" + "      a: b\r\n\n" * 200_000, "short", "'" + "y" * (2 << 20) + "'"]
-        metadata = "---\n" + "".join(f"s{number}:\n  :submitters:\n  - :sid: {number}\n  :results:\n    output: {text}\n"
-                                     for number, text in enumerate(outputs, 1))
+        metadata = "".join(f"s{number}:\n  :submitters:\n  - :sid: {number}\n  :results:\n    output: {text}\n"
+                           for number, text in enumerate(outputs, 1))
         write({"submission_metadata.yml": metadata} | {f"s{number}/a.txt": LINE[number] for number in range(1, 5)})
         self.assertEqual(self.rows("id status", "."), [(str(number), "marked") for number in range(1, 5)])
 
