@@ -119,8 +119,8 @@ void add_solution(Block& block, const practice::Quiz& quiz, const render::Catalo
     block.add(quiz_details(quiz, catalog));
 }
 
-std::vector<Block> blocks_of(const Assignment& assignment, std::span<const PaperTask> tasks, bool is_answer_key,
-                             const Language& language) {
+Resumable<std::vector<Block>> blocks_of(const Assignment& assignment, std::span<const PaperTask> tasks,
+                                        bool is_answer_key, const Language& language) {
     const render::Catalog& catalog = language.catalog;
     const bool is_weighted =
         std::ranges::any_of(tasks, [](const PaperTask& task) { return task.exercise->points != 1; });
@@ -145,9 +145,10 @@ std::vector<Block> blocks_of(const Assignment& assignment, std::span<const Paper
             } else {
                 add_choices(block, quizzes[i], catalog);
             }
+            co_await kStepEffort; // a table and its texts take a while
         }
     }
-    return blocks;
+    co_return blocks;
 }
 
 std::vector<std::string> columns_of(std::span<const Block> blocks) {
@@ -235,8 +236,8 @@ Resumable<ExportedText> write_worksheets(Assignment assignment, int variants, bo
     std::vector<PaperTask> tasks;
     for (int sheet = 1; sheet <= variants; ++sheet) {
         tasks = co_await tasks_of_sheet(assignment, sheet);
-        body += sheet_html(title, sheet, columns_of(blocks_of(assignment, tasks, is_answer_key, language)),
-                           is_answer_key, catalog);
+        const std::vector<Block> blocks = co_await blocks_of(assignment, tasks, is_answer_key, language);
+        body += sheet_html(title, sheet, columns_of(blocks), is_answer_key, catalog);
         answers += answer_row(sheet, tasks, catalog);
     }
     if (is_answer_key) {
