@@ -46,7 +46,8 @@ std::size_t max_sheet_size(const ReadingBudget& budget) {
     return static_cast<std::size_t>(budget.available().table_bytes);
 }
 
-// Collects the rows of one download. Functions that take a mutable Item may replace its budget.
+// Collects the rows of one download. A function that takes a non-const Item may give it a smaller budget of its own,
+// which then also covers all that the item contains.
 class DownloadReader {
   public:
     using Item = DownloadItem;

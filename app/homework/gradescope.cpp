@@ -42,8 +42,8 @@ std::string scalar_text(const yaml_event_t& event) {
 
 // An autograder gets a single submission, in a folder named "submission".
 GradescopeMetadata read_autograder_metadata(std::string_view json, std::size_t max_submitters) {
-    // The students precede the results of their earlier submissions, which may have any size. So a long file is cut
-    // before that key, and closed with an empty one.
+    // "users" precedes "previous_submissions", which may have any size. So a long file is cut before that key, and a
+    // dummy member and a brace make it valid JSON again.
     const bool is_long = json.size() > kMaxBytesAtOnce;
     const std::size_t end = json.substr(0, kMaxBytesAtOnce).find("\"previous_submissions\":");
     if (is_long && end == std::string_view::npos) return {.outcome = MetadataOutcome::TooLarge};
@@ -102,7 +102,8 @@ class ExportReader {
             if (yaml_parser_parse(&parser_, &event) == 0) {
                 if (supplied_bytes_ <= kMaxBytesAtOnce) co_return MetadataOutcome::Malformed;
                 if (!is_after_submitters()) co_return MetadataOutcome::TooLarge;
-                rest_ = earlier_rest.substr(kMaxBytesAtOnce / 2); // libyaml reads ahead, but this is within the value
+                // libyaml reads ahead, so the value's bounds are not known exactly. This position is well inside it.
+                rest_ = earlier_rest.substr(kMaxBytesAtOnce / 2);
                 co_await skip_to_next_submission();
                 continue;
             }

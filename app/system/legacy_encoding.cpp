@@ -34,7 +34,7 @@ Resumable<CellsBeyondAscii> cells_beyond_ascii(std::string_view csv) {
             co_await append_long_text(text, part.text);
             co_await Effort{1};
         }
-        // No character has a space or a line end among its bytes. Without one, the cell is left out.
+        // Shorten a long cell at a space or line end, which splits no character. If it has none, leave it out.
         if (text.size() > kMaxBytes) text.resize(text.find_last_of(" \n", kMaxBytes) + 1);
         if (std::ranges::any_of(text, [](unsigned char byte) { return byte >= 0x80; })) {
             cells.all += text + '\n';

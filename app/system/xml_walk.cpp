@@ -39,7 +39,8 @@ std::size_t better_end_of_piece(std::string_view xml, std::size_t cut, pugi::xml
         const std::size_t at = xml.find(closing, cut + 1 - closing.size());
         return at == std::string_view::npos ? xml.size() : at + closing.size();
     }
-    // The split tag begins at the last '<'. The piece ends before that tag, or after it if nothing precedes it.
+    // The cut may be inside a tag, which then begins at the last '<'. Cut before that tag. If it is the first thing in
+    // the piece, that would leave nothing, so cut after it.
     const std::size_t tag = xml.rfind('<', cut - 1);
     if (tag != 0 && tag != std::string_view::npos) return tag;
     if (error == pugi::status_end_element_mismatch) return cut; // the cut is not to blame
@@ -70,7 +71,8 @@ class XmlPiece {
     // `open` holds the start tags of the elements around the piece. Returns whether it is well formed up to its end.
     bool parse(std::string_view open, std::string_view piece, bool is_last) {
         constexpr unsigned kOptions = pugi::parse_default | pugi::parse_ws_pcdata | pugi::parse_fragment;
-        // Only the innermost elements are reopened. The end tags of the others would not fit into this piece.
+        // A piece cannot close more elements than it has bytes for end tags, so only that many start tags are repeated.
+        // Otherwise each piece of a deeply nested document would parse all its ancestors again.
         const std::size_t reopened_bytes = std::min(open.size(), piece.size() + kXmlPieceBytes);
         open.remove_prefix(std::min(open.size(), open.find('<', open.size() - reopened_bytes)));
         buffer_.assign(open).append(piece).append(is_last ? "" : "<cut/>");

@@ -28,7 +28,8 @@ CsvPart CsvSplitter::next_part() {
     return take_plain_part();
 }
 
-// Of a doubled quote, the first ends this part and the second opens the next.
+// Returns the text up to the next quote. If that quote is doubled, the text includes it, and the second one opens the
+// next part.
 std::optional<std::string_view> CsvSplitter::take_quoted_part() {
     if (!std::exchange(is_at_opening_quote_, false)) return std::nullopt;
     const std::size_t closing_quote = rest_.find('"', 1);
