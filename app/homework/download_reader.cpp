@@ -26,6 +26,13 @@ bool is_hidden_path(std::string_view path) {
     });
 }
 
+// Pictures and the like are not worth searching. UTF-16 has zero bytes too, but never three in a row.
+bool is_large_binary(std::string_view bytes) {
+    constexpr std::size_t kLarge = std::size_t{1} << 20U;
+    return bytes.size() > kLarge &&
+           (bytes.starts_with("%PDF") || bytes.substr(0, kLarge).find(std::string(3, '\0')) != std::string_view::npos);
+}
+
 // Returns nullptr unless the archive is a file of OpenDocument or Word.
 const ZipReader::Entry* document_body(const ZipReader& archive) {
     if (archive.find("mimetype") != nullptr) return archive.find("content.xml");
@@ -274,7 +281,7 @@ Resumable<> DownloadReader::read_document(const Item& item, ZipReader& archive, 
     if (!xml) co_return;
     const DocumentText document = co_await read_document_text(std::move(*xml));
     if (document.outcome == XmlOutcome::TooLarge) co_return refuse(item);
-    if (document.outcome != XmlOutcome::Read) {
+    if (document.outcome == XmlOutcome::Malformed) {
         const bool is_of_use = co_await contains_hand_in(document.text);
         if (!is_of_use) co_return report(item, HandInStatus::Unreadable);
     }
@@ -312,14 +319,12 @@ Resumable<> DownloadReader::read_entries(const Item& item, ZipReader& archive) {
 Resumable<> DownloadReader::read_workbook(const Item& item, ZipReader& archive) {
     const std::size_t rows_before = download_.rows.size();
     std::vector<std::string> strings;
-    bool is_decoded = true;
     if (const ZipReader::Entry* shared = archive.find("xl/sharedStrings.xml")) {
         if (!charge(item, {.text_bytes = shared->size})) co_return;
         std::optional<std::string> xml = co_await unpack(item, archive, *shared);
         const XmlOutcome outcome = co_await read_shared_strings(std::move(xml).value_or(""), strings);
         if (outcome == XmlOutcome::Malformed) co_return report(item, HandInStatus::Unreadable);
         if (outcome == XmlOutcome::TooLarge) co_return refuse(item);
-        is_decoded = outcome == XmlOutcome::Read;
     }
     // Searching takes much longer than expanding, so it begins only when all sheets are known to fit the budget.
     std::vector<Sheet> sheets;
@@ -337,12 +342,9 @@ Resumable<> DownloadReader::read_workbook(const Item& item, ZipReader& archive) 
         if (!charge_sheet(item, *sheet)) {
             co_return co_await dispose_of(sheet->records);
         }
-        is_decoded = is_decoded && sheet->is_decoded;
         sheets.push_back(std::move(*sheet));
     }
-    if (!is_decoded && !item.is_of_one_student) report(item, HandInStatus::Unreadable); // only its names are lost
     for (Sheet& sheet : sheets) {
-        sheet.is_decoded = is_decoded;
         co_await read_sheet(item, sheet);
         co_await dispose_of(sheet.records);
     }

@@ -22,7 +22,14 @@ Resumable<std::string> decoded_csv(std::string_view bytes, const LegacyEncoding*
         if (text) co_return std::move(*text);
     }
     sheet.is_decoded = false;
-    co_return co_await decode_only_ascii(bytes);
+    std::string text;
+    for (std::size_t begin = 0; begin < bytes.size(); begin += kStepEffort.amount) {
+        std::string part;
+        for (const char& byte : bytes.substr(begin, kStepEffort.amount))
+            part += static_cast<unsigned char>(byte) >= 0x80 ? kUndecodedByte : std::string_view(&byte, 1);
+        co_await append_long_text(text, part);
+    }
+    co_return text;
 }
 
 std::string with_doubled_quotes(std::string_view text) {

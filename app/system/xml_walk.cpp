@@ -132,9 +132,6 @@ class XmlPiece {
 
 Resumable<XmlOutcome> walk_xml(std::string xml, XmlVisitor& visitor) {
     const bool is_decoded = co_await convert_to_utf8(xml);
-    if (!is_decoded) {
-        xml = co_await decode_only_ascii(xml);
-    }
     XmlPiece piece;
     std::string open;
     for (std::string_view rest = xml; !rest.empty();) {
@@ -151,8 +148,7 @@ Resumable<XmlOutcome> walk_xml(std::string xml, XmlVisitor& visitor) {
         if (!is_well_formed) co_return XmlOutcome::Malformed;
         rest.remove_prefix(size);
     }
-    if (!open.empty()) co_return XmlOutcome::Malformed;
-    co_return is_decoded ? XmlOutcome::Read : XmlOutcome::Undecoded;
+    co_return (is_decoded && open.empty()) ? XmlOutcome::Read : XmlOutcome::Malformed;
 }
 
 } // namespace app

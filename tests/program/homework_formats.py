@@ -83,8 +83,7 @@ class Formats(MarkCommand):
         write({"form.xlsx": form("UTF-8", "latin-1"),
                "a.docx": packed({"word/document.xml": f"<w:t>答案 {LINE[2]}</w:t>".encode("gbk")})})
         self.assertEqual(sorted(self.rows("status file", "form.xlsx", "a.docx")),
-                         [("marked", "a.docx"), ("marked", "form.xlsx"), ("unreadable", "form.xlsx")])
-        self.assertEqual(self.rows("name total", "form.xlsx")[0], (None, 8))
+                         [("marked", "a.docx"), ("unreadable", "form.xlsx")])
 
     def test_a_value_that_cannot_be_read_in_parts_has_a_limit(self):
         for mebibytes, status in ((3, "marked"), (5, "too_large")):
