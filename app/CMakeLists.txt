@@ -51,8 +51,8 @@ raftarium_library(app_model SOURCES ${model}
     # These handle each byte of a download, or each of its 30,000 rows.
     homework/accounts.cpp homework/assignment/class_marks.cpp homework/assignment/hand_in.cpp
     homework/assignment/student_names.cpp homework/download_reader.cpp homework/gradebook.cpp homework/gradescope.cpp
-    homework/hand_in_search.cpp homework/marking.cpp homework/moodle_worksheet.cpp system/legacy_encoding.cpp
-    system/long_text.cpp system/office_xml.cpp system/spreadsheet.cpp system/xml_walk.cpp
+    homework/hand_in_search.cpp homework/legacy_table.cpp homework/marking.cpp homework/moodle_worksheet.cpp
+    system/legacy_encoding.cpp system/long_text.cpp system/office_xml.cpp system/spreadsheet.cpp system/xml_walk.cpp
     # These read all events of a moment, and a resumed node may have 100,000.
     play/panel_data/event_stories.cpp play/text/action_caption.cpp play/text/event_list_text.cpp play/text/stop_caption.cpp)
 raftarium_library(app_ui SOURCES ${ui} LINKS app_model render_paint)

@@ -78,24 +78,15 @@ void guard_marks(const HomeworkOptions& options, const Languages& languages) {
                    .force = options.force});
 }
 
-// It also accepts the number of the code page, and some other usual names. UTF-8 needs no encoding, and gives nullptr.
+// UTF-8 needs no encoding, and gives nullptr.
 const LegacyEncoding* as_encoding(const Argument& argument) {
-    constexpr auto kOtherNames = std::to_array<std::pair<std::string_view, std::string_view>>(
-        {{"shift-jis", "shift_jis"}, {"gb2312", "gbk"}, {"latin1", "windows-1252"}, {"iso-8859-1", "windows-1252"}});
-    std::string name = file::normalize_name(argument.text);
-    if (name == "utf-8") return nullptr;
-    for (const auto& [other, own] : kOtherNames) {
-        if (name == other) name = own;
-    }
-    for (const LegacyEncoding& encoding : kLegacyEncodings) {
-        const std::string number = std::to_string(encoding.code_page);
-        if (name == encoding.name || name == number || name == "cp" + number) return &encoding;
-    }
+    const LegacyEncoding* encoding = find_legacy_encoding(argument.text);
+    if (encoding != nullptr || file::normalize_name(argument.text) == "utf-8") return encoding;
     argument.reject("one of " + raft::join(kLegacyEncodings, ", ", &LegacyEncoding::name));
 }
 
-// Says why a table was not decoded, and what to do.
-std::string undecoded_table_message(const HomeworkOptions& options) {
+// Says why a CSV file was not decoded, and what to do.
+std::string undecoded_csv_message(const HomeworkOptions& options) {
     const std::string cause = options.encoding == nullptr
                                   ? "is not UTF-8, so its encoding is ambiguous"
                                   : fmt::format("is neither UTF-8 nor {}", options.encoding->name);
@@ -104,15 +95,21 @@ std::string undecoded_table_message(const HomeworkOptions& options) {
            "euc-kr";
 }
 
+file::Problem problem_of(const LegacyTable& undecoded, const HomeworkOptions& options) {
+    if (!undecoded.is_workbook) return {undecoded.place, undecoded_csv_message(options)};
+    return {undecoded.place, "is invalid in its encoding, expected the table to be saved as \"CSV UTF-8\""};
+}
+
 // Most bytes are valid in the wrong encoding too, so the teacher gets to see some names.
 void report_legacy_tables(const HomeworkOptions& options, const Marking& marking) {
     for (const auto& [key, table] : marking.legacy_tables()) {
         const EncodingPreview* preview = table.chosen_preview();
+        const auto [place, message] = problem_of(table, options);
         const std::string note =
             preview != nullptr
                 ? fmt::format("read as {}, it has {}", preview->encoding->name, preview->names)
                 : fmt::format("{}: {}; its hand-ins are marked, but its names and headers beyond ASCII are not used",
-                              table.line, undecoded_table_message(options));
+                              place, message);
         report_notes(table.path, std::array{note});
     }
 }
@@ -139,8 +136,8 @@ int add_gradebook(const HomeworkOptions& options, Marking& marking) {
                                 "is not recognized, expected the .csv file of Moodle's grading worksheet "
                                 "or of Canvas's gradebook export");
     }
-    if (!book->is_decoded())
-        return report_bad_input(options.gradebook, book->problem()->location, undecoded_table_message(options));
+    if (const LegacyTable* table = download.find_undecoded_table())
+        return report_bad_input(table->path, problem_of(*table, options));
     if (book->problem()) return report_bad_input(options.gradebook, *book->problem());
     if (!options.column.empty() && book->find_assignment(options.column).empty()) {
         return report_bad_input(options.gradebook, "line 1",
@@ -175,7 +172,7 @@ std::optional<EarlierGrades> read_earlier_grades(const HomeworkOptions& options,
     if (!earlier) return std::nullopt;
     // The teacher's comments in it would be garbled.
     if (!earlier->is_decoded())
-        throw OutputRefusal{options.filled, earlier->problem()->location + ": " + undecoded_table_message(options)};
+        throw OutputRefusal{options.filled, earlier->problem()->location + ": " + undecoded_csv_message(options)};
 
     // If Canvas has no column for the assignment, the earlier call has named one after its title.
     std::string header = marking.column();
@@ -305,7 +302,7 @@ int mark(const HomeworkOptions& options, const Assignment& assignment, const Lan
     finish_marking(marking); // without an assignment, this only reads the files
     if (!options.gradebook.empty()) {
         if (const LegacyTable* table = marking.find_undecoded_table())
-            return report_bad_input(table->path, table->line, undecoded_table_message(options));
+            return report_bad_input(table->path, problem_of(*table, options));
         if (const int code = add_gradebook(options, marking); code != kExitSuccess) return code;
     }
     marking.set_assignment(assignment);

@@ -9,7 +9,6 @@
 #include "app/homework/hand_in_search.h"
 #include "app/system/file_system.h"
 #include "app/system/office_xml.h"
-#include "app/system/text_hash.h"
 #include "app/system/zip.h"
 #include "raft/file/text/typed_text.h"
 
@@ -24,13 +23,6 @@ bool is_hidden_path(std::string_view path) {
     return std::ranges::any_of(file::split_at(path, '/'), [](std::string_view name) {
         return (name.starts_with('.') && name != "." && name != "..") || name == "__MACOSX" || name.starts_with("~$");
     });
-}
-
-// Pictures and the like are not worth searching. UTF-16 has zero bytes too, but never three in a row.
-bool is_large_binary(std::string_view bytes) {
-    constexpr std::size_t kLarge = std::size_t{1} << 20U;
-    return bytes.size() > kLarge &&
-           (bytes.starts_with("%PDF") || bytes.substr(0, kLarge).find(std::string(3, '\0')) != std::string_view::npos);
 }
 
 // Returns nullptr unless the archive is a file of OpenDocument or Word.
@@ -73,6 +65,8 @@ class DownloadReader {
     std::size_t opened_count() const { return opened_count_; } // of files and folders
 
   private:
+    enum class SheetUse { None, HandIns, Gradebook };
+
     // One student's record in a form or a gradebook.
     struct Response {
         const Sheet::Record* record = nullptr;
@@ -102,7 +96,8 @@ class DownloadReader {
     Resumable<> read_responses(const Item& item, std::span<Response> responses);
     Resumable<> read_online_texts(const Item& item, const Sheet& sheet, const Gradebook& book);
     Resumable<> read_form(const Item& item, const Sheet& sheet);
-    Resumable<bool> read_sheet(const Item& item, const Sheet& sheet);
+    Resumable<SheetUse> read_sheet(const Item& item, const Sheet& sheet);
+    Resumable<bool> read_table(const Item& item, const Sheet& sheet, std::string* csv);
 
     std::vector<os::FileStatus> left_out_;
     const LegacyEncoding* encoding_;
@@ -281,7 +276,7 @@ Resumable<> DownloadReader::read_document(const Item& item, ZipReader& archive, 
     if (!xml) co_return;
     const DocumentText document = co_await read_document_text(std::move(*xml));
     if (document.outcome == XmlOutcome::TooLarge) co_return refuse(item);
-    if (document.outcome == XmlOutcome::Malformed) {
+    if (document.outcome != XmlOutcome::Read) {
         const bool is_of_use = co_await contains_hand_in(document.text);
         if (!is_of_use) co_return report(item, HandInStatus::Unreadable);
     }
@@ -319,12 +314,14 @@ Resumable<> DownloadReader::read_entries(const Item& item, ZipReader& archive) {
 Resumable<> DownloadReader::read_workbook(const Item& item, ZipReader& archive) {
     const std::size_t rows_before = download_.rows.size();
     std::vector<std::string> strings;
+    std::string undecoded_strings; // the name of their entry, if it is invalid in its encoding
     if (const ZipReader::Entry* shared = archive.find("xl/sharedStrings.xml")) {
         if (!charge(item, {.text_bytes = shared->size})) co_return;
         std::optional<std::string> xml = co_await unpack(item, archive, *shared);
         const XmlOutcome outcome = co_await read_shared_strings(std::move(xml).value_or(""), strings);
         if (outcome == XmlOutcome::Malformed) co_return report(item, HandInStatus::Unreadable);
         if (outcome == XmlOutcome::TooLarge) co_return refuse(item);
+        if (outcome == XmlOutcome::Undecoded) undecoded_strings = shared->name;
     }
     // Searching takes much longer than expanding, so it begins only when all sheets are known to fit the budget.
     std::vector<Sheet> sheets;
@@ -342,10 +339,12 @@ Resumable<> DownloadReader::read_workbook(const Item& item, ZipReader& archive) 
         if (!charge_sheet(item, *sheet)) {
             co_return co_await dispose_of(sheet->records);
         }
+        sheet->legacy_place = sheet->is_decoded ? undecoded_strings : entry.name;
+        sheet->is_decoded = sheet->legacy_place.empty();
         sheets.push_back(std::move(*sheet));
     }
     for (Sheet& sheet : sheets) {
-        co_await read_sheet(item, sheet);
+        co_await read_table(item, sheet, nullptr);
         co_await dispose_of(sheet.records);
     }
     const bool is_gradebook = download_.gradebook && download_.gradebook->file() == item.file;
@@ -399,26 +398,7 @@ Resumable<bool> DownloadReader::read_csv_sheet(const Item& item, const Sheet& sh
         const std::optional<Gradebook> book = co_await Gradebook::recognize(sheet, item.file);
         if (!book) co_return false;
     }
-    const std::size_t first_row = download_.rows.size();
-    const bool is_table = co_await read_sheet(item, sheet);
-    if (!is_table) co_return false;
-    // No name is taken from a student's own file, so its encoding does not matter.
-    if (sheet.legacy_line.empty() || item.is_of_one_student) co_return true;
-
-    const std::uint64_t key = co_await hash_of_long_text(hash_of_text(0, item.path), bytes);
-    for (HandInRow& row : std::span(download_.rows).subspan(first_row))
-        row.legacy_table = key;
-    std::vector<EncodingPreview> previews = co_await preview_encodings(bytes);
-    download_.legacy_tables[key] = {
-        .file = item.file,
-        .path = item.path,
-        .bytes = std::move(bytes),
-        .line = sheet.legacy_line,
-        .previews = std::move(previews),
-        .encoding = encoding_,
-        .is_decoded = sheet.is_decoded,
-        .is_gradebook = item.depth == 0 && download_.gradebook && download_.gradebook->file() == item.file};
-    co_return true;
+    co_return co_await read_table(item, sheet, &bytes);
 }
 
 Resumable<> DownloadReader::read_text(const Item& item, std::string_view text) {
@@ -509,21 +489,20 @@ Resumable<> DownloadReader::read_form(const Item& item, const Sheet& sheet) {
     co_await read_responses(item, responses);
 }
 
-// Returns whether the sheet has hand-ins or is the teacher's gradebook.
-Resumable<bool> DownloadReader::read_sheet(const Item& item, const Sheet& sheet) {
+Resumable<DownloadReader::SheetUse> DownloadReader::read_sheet(const Item& item, const Sheet& sheet) {
     bool has_hand_ins = false;
     for (std::size_t i = 0; i < sheet.records.size() && !has_hand_ins; ++i) {
         has_hand_ins = co_await has_hand_in(sheet.records[i]);
     }
     if (item.is_of_one_student) {
-        if (!has_hand_ins) co_return false;
+        if (!has_hand_ins) co_return SheetUse::None;
         std::string text;
         for (const Sheet::Record& record : sheet.records) {
             const std::string more = co_await record_text(record);
             co_await append_long_text(text, more);
         }
         co_await read_text(item, text);
-        co_return true;
+        co_return SheetUse::HandIns;
     }
     std::optional<Gradebook> book = co_await Gradebook::recognize(sheet, item.file);
     if (book) {
@@ -531,19 +510,37 @@ Resumable<bool> DownloadReader::read_sheet(const Item& item, const Sheet& sheet)
         const bool is_chosen_by_teacher = item.depth == 0;
         if (is_chosen_by_teacher) {
             download_.gradebook = std::move(book);
-            co_return true;
+            co_return SheetUse::Gradebook;
         }
     } else if (has_hand_ins) {
         co_await read_form(item, sheet);
     }
-    co_return has_hand_ins;
+    co_return has_hand_ins ? SheetUse::HandIns : SheetUse::None;
+}
+
+// Returns whether the sheet has hand-ins or is the teacher's gradebook. For `csv`, see legacy_table_of().
+Resumable<bool> DownloadReader::read_table(const Item& item, const Sheet& sheet, std::string* csv) {
+    const std::size_t first_row = download_.rows.size();
+    const SheetUse use = co_await read_sheet(item, sheet);
+    // No name is taken from a student's own file, so its encoding does not matter.
+    if (use == SheetUse::None || sheet.legacy_place.empty() || item.is_of_one_student) co_return use != SheetUse::None;
+
+    LegacyTable table = co_await legacy_table_of(item, sheet, csv, encoding_);
+    table.is_gradebook = use == SheetUse::Gradebook;
+    for (HandInRow& row : std::span(download_.rows).subspan(first_row))
+        row.legacy_table = table.key;
+    const std::uint64_t key = table.key;
+    download_.legacy_tables[key] = std::move(table);
+    co_return true;
 }
 
 } // namespace
 
-const EncodingPreview* LegacyTable::chosen_preview() const {
-    const auto found = std::ranges::find(previews, encoding, &EncodingPreview::encoding);
-    return is_decoded && found != previews.end() ? &*found : nullptr;
+const LegacyTable* Download::find_undecoded_table() const {
+    for (const auto& [key, table] : legacy_tables) {
+        if (!table.is_decoded) return &table;
+    }
+    return nullptr;
 }
 
 Resumable<Download> read_download(std::vector<std::string> paths, std::vector<std::string> left_out,

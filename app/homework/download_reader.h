@@ -2,30 +2,19 @@
 #pragma once
 
 #include "app/homework/gradebook.h"
+#include "app/homework/legacy_table.h"
 
 namespace app {
-
-// A form or gradebook whose CSV file is not in Unicode. It is kept, so that it can be read again in another encoding.
-struct LegacyTable {
-    std::string file; // as in HandInRow
-    std::string path;
-    std::string bytes;
-    std::string line; // see Sheet::legacy_line
-    std::vector<EncodingPreview> previews;
-    const LegacyEncoding* encoding = nullptr; // the one that was named, if any
-    bool is_decoded = false;                  // false: its hand-ins were read, but no names beyond ASCII
-    bool is_gradebook = false;                // it is Download::gradebook
-
-    // Returns nullptr unless it is decoded.
-    const EncodingPreview* chosen_preview() const;
-};
 
 struct Download {
     std::vector<HandInRow> rows; // not marked yet, and without the accounts of their paths
     Submitters submitters;
     std::optional<Gradebook> gradebook; // only a file that the teacher has chosen can be one
-    // By a hash of path and bytes. In a browser, different files can have the same path.
-    std::map<std::uint64_t, LegacyTable> legacy_tables = {};
+    std::map<std::uint64_t, LegacyTable> legacy_tables = {}; // by their keys
+
+    // Returns nullptr if all are decoded. Until then, rows may lack the accounts by which a gradebook finds its
+    // students.
+    const LegacyTable* find_undecoded_table() const;
 };
 
 // Reads one file at a time and keeps only its hand-ins. Whatever it cannot read gets a row that says so. It skips

@@ -23,6 +23,13 @@ Resumable<std::size_t> count_whole_hand_ins(const Sheet::Record& record) {
 
 } // namespace
 
+// UTF-16 has zero bytes too, but never three in a row.
+bool is_large_binary(std::string_view bytes) {
+    constexpr std::size_t kLarge = std::size_t{1} << 20U;
+    return bytes.size() > kLarge &&
+           (bytes.starts_with("%PDF") || bytes.substr(0, kLarge).find(std::string(3, '\0')) != std::string_view::npos);
+}
+
 Resumable<ReadingCost> cost_of_hand_ins(std::string_view text) {
     const HandInsSize size = co_await measure_hand_ins(text);
     co_return ReadingCost{.rows = size.count, .hand_in_bytes = size.bytes};

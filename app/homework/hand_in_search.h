@@ -6,6 +6,9 @@
 
 namespace app {
 
+// Returns whether the file is a large picture or the like, which is not worth searching.
+bool is_large_binary(std::string_view bytes);
+
 Resumable<ReadingCost> cost_of_hand_ins(std::string_view text);
 
 // Joins the cells with dots. A dot ends a hand-in, so no hand-in runs on into the next cell.

@@ -188,13 +188,6 @@ Resumable<std::set<std::uint64_t>> Marking::tables_replaced_by(const Download& d
     co_return replaced;
 }
 
-const LegacyTable* Marking::find_undecoded_table() const {
-    for (const auto& [key, table] : received_.legacy_tables) {
-        if (!table.is_decoded) return &table;
-    }
-    return nullptr;
-}
-
 void Marking::choose_encoding(std::uint64_t table, const LegacyEncoding& encoding) {
     add(read_table_again(table, encoding));
 }

@@ -35,9 +35,7 @@ class Marking {
     void forget_cleared();
     bool can_undo_clear() const { return cleared_.has_value(); }
     const std::map<std::uint64_t, LegacyTable>& legacy_tables() const { return received_.legacy_tables; }
-    // Returns nullptr if all are decoded. Until then, rows may lack the accounts by which a gradebook finds its
-    // students.
-    const LegacyTable* find_undecoded_table() const;
+    const LegacyTable* find_undecoded_table() const { return received_.find_undecoded_table(); }
     // Reads one of these tables again.
     void choose_encoding(std::uint64_t table, const LegacyEncoding& encoding);
     // Chooses the column for the grades: one of Gradebook::assignments(), or an empty string for a new column.

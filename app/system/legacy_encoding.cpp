@@ -6,6 +6,7 @@
 #include "raft/core/join.h"
 #include "raft/file/text/csv_splitter.h"
 #include "raft/file/text/problem.h"
+#include "raft/file/text/typed_text.h"
 
 namespace app {
 namespace {
@@ -51,6 +52,21 @@ Resumable<CellsBeyondAscii> cells_beyond_ascii(std::string_view csv) {
 }
 
 } // namespace
+
+const LegacyEncoding* find_legacy_encoding(std::string_view name) {
+    // Browsers, too, read ISO 8859-1 as windows-1252.
+    constexpr auto kOtherNames = std::to_array<std::pair<std::string_view, std::string_view>>(
+        {{"shift-jis", "shift_jis"}, {"gb2312", "gbk"}, {"latin1", "windows-1252"}, {"iso-8859-1", "windows-1252"}});
+    std::string wanted = file::normalize_name(name);
+    for (const auto& [other, own] : kOtherNames) {
+        if (wanted == other) wanted = own;
+    }
+    for (const LegacyEncoding& encoding : kLegacyEncodings) {
+        const std::string number = std::to_string(encoding.code_page);
+        if (wanted == encoding.name || wanted == number || wanted == "cp" + number) return &encoding;
+    }
+    return nullptr;
+}
 
 Resumable<std::vector<EncodingPreview>> preview_encodings(std::string_view csv) {
     constexpr std::size_t kMaxShownNames = 3;

@@ -35,6 +35,10 @@ inline constexpr auto kLegacyEncodings = std::to_array<LegacyEncoding>({
     {"windows-874", 874},
 });
 
+// It also accepts the number of the code page and some other usual names, in any letter case. Returns nullptr if there
+// is no such encoding.
+const LegacyEncoding* find_legacy_encoding(std::string_view name);
+
 struct EncodingPreview {
     const LegacyEncoding* encoding = nullptr;
     std::string names; // up to three cells as they would be read; names, if the file has any beyond ASCII

@@ -99,6 +99,17 @@ Resumable<std::optional<std::string>> decode_long_code_page(std::string_view byt
     co_return text;
 }
 
+Resumable<std::string> decode_only_ascii(std::string_view bytes) {
+    std::string text;
+    for (std::size_t begin = 0; begin < bytes.size(); begin += kStepEffort.amount) {
+        std::string part;
+        for (const char& byte : bytes.substr(begin, kStepEffort.amount))
+            part += static_cast<unsigned char>(byte) >= 0x80 ? kUndecodedByte : std::string_view(&byte, 1);
+        co_await append_long_text(text, part);
+    }
+    co_return text;
+}
+
 Resumable<> convert_utf16(std::string& bytes) {
     if (unicode_form_of(bytes).mark == kByteOrderMark) co_return;
     auto decoded = co_await decode_long_unicode(bytes);

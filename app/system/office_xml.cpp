@@ -185,6 +185,7 @@ Resumable<std::optional<Sheet>> read_xlsx_sheet(std::string xml, const std::vect
     if (outcome == XmlOutcome::Malformed) co_return std::nullopt;
     Sheet sheet = visitor.take_sheet();
     if (outcome == XmlOutcome::TooLarge) sheet.is_cut_off = true;
+    sheet.is_decoded = outcome != XmlOutcome::Undecoded;
     co_return sheet;
 }
 

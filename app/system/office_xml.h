@@ -12,7 +12,8 @@ namespace app {
 // Reads xl/sharedStrings.xml into `strings`. More than kMaxSheetCells of them are too many.
 Resumable<XmlOutcome> read_shared_strings(std::string xml, std::vector<std::string>& strings);
 
-// Reads xl/worksheets/sheetN.xml. Returns nullopt if it is malformed. For `max_size`, see Sheet::size.
+// Reads xl/worksheets/sheetN.xml. Returns nullopt if it is malformed. For `max_size`, see Sheet::size. It sets
+// Sheet::is_decoded, and leaves Sheet::legacy_place to the caller.
 Resumable<std::optional<Sheet>> read_xlsx_sheet(std::string xml, const std::vector<std::string>& strings,
                                                 std::size_t max_size);
 

@@ -16,20 +16,13 @@ constexpr std::size_t kBytesPerCell = 16;
 Resumable<std::string> decoded_csv(std::string_view bytes, const LegacyEncoding* encoding, Sheet& sheet) {
     auto unicode = co_await decode_long_unicode(bytes);
     if (auto* text = std::get_if<std::string>(&unicode)) co_return std::move(*text);
-    sheet.legacy_line = "line " + std::to_string(std::get<InvalidLine>(unicode).number);
+    sheet.legacy_place = "line " + std::to_string(std::get<InvalidLine>(unicode).number);
     if (encoding != nullptr) {
         std::optional<std::string> text = co_await decode_long_code_page(bytes, encoding->code_page);
         if (text) co_return std::move(*text);
     }
     sheet.is_decoded = false;
-    std::string text;
-    for (std::size_t begin = 0; begin < bytes.size(); begin += kStepEffort.amount) {
-        std::string part;
-        for (const char& byte : bytes.substr(begin, kStepEffort.amount))
-            part += static_cast<unsigned char>(byte) >= 0x80 ? kUndecodedByte : std::string_view(&byte, 1);
-        co_await append_long_text(text, part);
-    }
-    co_return text;
+    co_return co_await decode_only_ascii(bytes);
 }
 
 std::string with_doubled_quotes(std::string_view text) {
@@ -121,7 +114,7 @@ Resumable<Sheet> copy_of(const Sheet& sheet) {
                sheet.has_byte_order_mark,
                sheet.size,
                sheet.is_cut_off,
-               sheet.legacy_line,
+               sheet.legacy_place,
                sheet.is_decoded};
     for (const Sheet::Record& record : sheet.records) {
         copy.records.push_back({.line = record.line});

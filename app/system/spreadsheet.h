@@ -21,9 +21,6 @@ inline constexpr std::size_t kMaxFieldBytes = 4096;
 inline constexpr std::size_t kMaxSheetCells = 2'000'000;
 inline constexpr std::size_t kMaxSheetSize = std::size_t{64} << 20U;
 
-// It stands for each byte beyond ASCII in a sheet that could not be decoded.
-inline constexpr std::string_view kUndecodedByte = "\uFFFD";
-
 struct Sheet {
     struct Record {
         std::size_t line = 0; // from 1: the row's number in a spreadsheet
@@ -42,8 +39,9 @@ struct Sheet {
     bool has_byte_order_mark = false;
     std::size_t size = 0;    // the bytes of its text, and a few more for each cell
     bool is_cut_off = false; // it has more than kMaxSheetCells cells, or exceeds the size that its reader was given
-    std::string legacy_line = {}; // "line 3": where the file stops being Unicode; empty if it is Unicode
-    bool is_decoded = true;       // false: the file has a legacy encoding, and that was not named or does not fit
+    // Where the file stops being valid Unicode: "line 3", or the XML's name in a workbook. Otherwise it is empty.
+    std::string legacy_place = {};
+    bool is_decoded = true; // false: its encoding was not named, or does not fit
 
     // These two are for readers. end_record() adds the record unless it is empty, and begins the next one in its place.
     void end_record(Record& record);

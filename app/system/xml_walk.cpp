@@ -6,13 +6,13 @@
 // If the parser reaches that element, the cut is not inside markup, and the element's ancestors begin the next piece.
 #include "app/system/xml_walk.h"
 
+#include "app/system/legacy_encoding.h"
 #include "app/system/long_text.h"
 
 namespace app {
 namespace {
 
 constexpr std::size_t kXmlPieceBytes = kStepEffort.amount;
-constexpr int kWindowsLatin1 = 1252; // browsers, too, read ISO 8859-1 as this code page
 
 std::string_view local_name(pugi::xml_node node) {
     const std::string_view name = node.name();
@@ -47,14 +47,16 @@ std::size_t better_end_of_piece(std::string_view xml, std::size_t cut, pugi::xml
     return std::min(xml.size(), xml.find('<', cut + 1));
 }
 
-// Converts the XML to UTF-8, and returns false if it is not valid in its encoding. pugixml reads that from the start of
-// the document, as appendix F of the XML specification describes.
+// Converts the XML to UTF-8, and returns false if it is not valid in its encoding. The start of the document shows
+// that, as appendix F of the XML specification describes.
 Resumable<bool> convert_to_utf8(std::string& xml) {
     constexpr std::size_t kMaxDeclarationBytes = 256;
+    pugi::xml_document start;
     const pugi::xml_encoding encoding =
-        pugi::xml_document().load_buffer(xml.data(), std::min(xml.size(), kMaxDeclarationBytes)).encoding;
-    if (encoding == pugi::encoding_latin1) {
-        std::optional<std::string> text = co_await decode_long_code_page(xml, kWindowsLatin1);
+        start.load_buffer(xml.data(), std::min(xml.size(), kMaxDeclarationBytes), pugi::parse_declaration).encoding;
+    const LegacyEncoding* declared = find_legacy_encoding(start.child("xml").attribute("encoding").value());
+    if (declared != nullptr && xml.starts_with("<?")) { // a byte-order mark and UTF-16 outweigh the declaration
+        std::optional<std::string> text = co_await decode_long_code_page(xml, declared->code_page);
         if (text) xml = std::move(*text);
         co_return text.has_value();
     }
@@ -132,6 +134,9 @@ class XmlPiece {
 
 Resumable<XmlOutcome> walk_xml(std::string xml, XmlVisitor& visitor) {
     const bool is_decoded = co_await convert_to_utf8(xml);
+    if (!is_decoded) {
+        xml = co_await decode_only_ascii(xml);
+    }
     XmlPiece piece;
     std::string open;
     for (std::string_view rest = xml; !rest.empty();) {
@@ -148,7 +153,8 @@ Resumable<XmlOutcome> walk_xml(std::string xml, XmlVisitor& visitor) {
         if (!is_well_formed) co_return XmlOutcome::Malformed;
         rest.remove_prefix(size);
     }
-    co_return (is_decoded && open.empty()) ? XmlOutcome::Read : XmlOutcome::Malformed;
+    if (!open.empty()) co_return XmlOutcome::Malformed;
+    co_return is_decoded ? XmlOutcome::Read : XmlOutcome::Undecoded;
 }
 
 } // namespace app

@@ -32,12 +32,12 @@ class XmlVisitor {
 
 enum class XmlOutcome : std::uint8_t {
     Read,
+    Undecoded, // it is invalid in its encoding, so it has been visited as decode_only_ascii() returns it
     Malformed, // what precedes the error has been visited
     TooLarge,
 };
 
-// The XML is read as UTF-8, unless its start shows UTF-16 or declares ISO 8859-1. If it is invalid in that encoding, it
-// is Malformed. It is visited even then, because its text in ASCII is still right.
+// The XML is read as UTF-8, unless its start shows UTF-16 or declares one of kLegacyEncodings.
 Resumable<XmlOutcome> walk_xml(std::string xml, XmlVisitor& visitor);
 
 } // namespace app

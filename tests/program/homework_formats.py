@@ -9,6 +9,23 @@ import unittest
 from homework import LINE, MarkCommand, moodle, packed, shared, table, workbook, write
 
 
+def encoded_workbook(rows, declared, encoding, is_shared=False):
+    """Returns a workbook whose XML declares one encoding, and is written in `encoding`."""
+    strings = [text for row in rows for text in row]
+
+    def cell(text):
+        return shared(strings.index(text)) if is_shared else f"<c t='str'><v>{text}</v></c>"
+
+    def xml(root, children):
+        return f'<?xml version="1.0" encoding="{declared}"?><{root}>{"".join(children)}</{root}>'.encode(encoding)
+
+    entries = {"xl/workbook.xml": "<workbook/>",
+               "xl/worksheets/sheet1.xml": xml("sheetData", (f"<row>{''.join(map(cell, row))}</row>" for row in rows))}
+    if is_shared:
+        entries["xl/sharedStrings.xml"] = xml("sst", (f"<si><t>{text}</t></si>" for text in strings))
+    return packed(entries)
+
+
 class Formats(MarkCommand):
     def test_the_encoding_of_a_form_is_named_and_never_guessed(self):
         for name, encoding in (("김민준", "EUC-KR"), ("王伟", "gbk"), ("陳美玲", "big5"), ("山田 太郎", "shift_jis"),
@@ -69,21 +86,40 @@ class Formats(MarkCommand):
         self.assertEqual(sorted(self.rows("line name total", "form.xlsx")),
                          [(2, "山田 太郎", 8), (3, "Ann <Lee>", 8), (4, "Bo O'Neil", 8)])
 
-    def test_xml_is_read_in_the_encoding_that_it_declares_and_never_garbled(self):
-        def form(declared, encoding):
-            cells = "".join(f"<row><c t='str'><v>{name}</v></c><c t='str'><v>{answers}</v></c></row>"
-                            for name, answers in (("Name", "Answers"), ("José Müller", LINE[1])))
-            xml = f'<?xml version="1.0" encoding="{declared}"?><sheetData>{cells}</sheetData>'
-            return packed({"xl/workbook.xml": "<workbook/>", "xl/worksheets/sheet1.xml": xml.encode(encoding)})
+    def test_xml_is_read_in_the_encoding_that_it_declares(self):
+        for name, declared, encoding in (
+                ("José Müller", "ISO-8859-1", "latin-1"), ("José Müller", "UTF-16", "utf-16"),
+                ("José Müller", "UTF-16", "utf-16-le"), ("José Müller", "UTF-16", "utf-16-be"),
+                ("José Müller", "UTF-8", "utf-8-sig"), ("Šárka", "Windows-1252", "cp1252"), ("김민준", "EUC-KR", "euc-kr"),
+                ("茅", "GB2312", "gbk"),  # these bytes are valid UTF-8, too
+                ("José", "windows-1252", "utf-8-sig"), ("José", "windows-1252", "utf-16-le")):
+            write({"form.xlsx": encoded_workbook([("Name", "Answers"), (name, LINE[1])], declared, encoding)})
+            self.assertEqual(self.rows("name total", "form.xlsx"), [(name, 8)], encoding)
+            self.assertEqual(self.mark("form.xlsx").stderr, "")
 
-        for declared, encoding in (("ISO-8859-1", "latin-1"), ("UTF-16", "utf-16"), ("UTF-16", "utf-16-le"),
-                                   ("UTF-16", "utf-16-be"), ("UTF-8", "utf-8-sig")):
-            write({"form.xlsx": form(declared, encoding)})
-            self.assertEqual(self.rows("name total", "form.xlsx"), [("José Müller", 8)], encoding)
-        write({"form.xlsx": form("UTF-8", "latin-1"),
-               "a.docx": packed({"word/document.xml": f"<w:t>答案 {LINE[2]}</w:t>".encode("gbk")})})
-        self.assertEqual(sorted(self.rows("status file", "form.xlsx", "a.docx")),
-                         [("marked", "a.docx"), ("unreadable", "form.xlsx")])
+    def test_xml_that_is_invalid_in_its_encoding_keeps_its_hand_ins(self):
+        write({"a.docx": packed({"word/document.xml": f"<w:t>答案 {LINE[2]}</w:t>".encode("gbk")}),
+               moodle(1, "a.xlsx"): encoded_workbook([("Jörg", LINE[1])], "UTF-8", "cp1252")})
+        self.assertEqual(self.rows("total flags", "."), [(8, None)] * 2)
+        self.assertEqual(self.mark(".").stderr, "")
+
+    def test_a_workbook_that_is_invalid_in_its_encoding_gives_no_grade_to_the_name_in_a_copied_hand_in(self):
+        rows = [("Name", "Answers"), ("Jörg", LINE[1]), ("Zoë", LINE[1])]
+        write({"book.csv": "Student,ID,Section\nJörg,501,A\nStudent 1,502,A\n"})
+        for entry, is_shared in (("xl/worksheets/sheet1.xml", False), ("xl/sharedStrings.xml", True)):
+            write({"form.xlsx": encoded_workbook(rows, "UTF-8", "cp1252", is_shared)})
+            self.assertEqual(self.rows("name total flags", "form.xlsx"), [(None, 8, ["unknown_encoding"])] * 2)
+            note = self.mark("form.xlsx").stderr
+            refusal = self.mark("form.xlsx", "--gradebook", "book.csv", "--encoding", "cp1252", code=2).stderr
+            for message in (note, refusal):
+                self.assertRegex(message, f"form.xlsx: .*{entry}: is invalid in its encoding")
+                self.assertNotIn("--encoding", message)
+
+    def test_a_workbook_that_is_invalid_in_its_encoding_is_no_gradebook(self):
+        rows = [("Student", "ID", "Section"), ("Jörg", "501", "A")]
+        write({"a.txt": LINE[1], "book.xlsx": encoded_workbook(rows, "UTF-8", "cp1252")})
+        self.assertIn("book.xlsx: xl/worksheets/sheet1.xml: is invalid in its encoding",
+                      self.mark("a.txt", "--gradebook", "book.xlsx", code=2).stderr)
 
     def test_a_value_that_cannot_be_read_in_parts_has_a_limit(self):
         for mebibytes, status in ((3, "marked"), (5, "too_large")):

@@ -15,6 +15,7 @@ std::string encoding_name(const LegacyEncoding& encoding, const render::Catalog&
 }
 
 std::string encoding_text(const LegacyTable& table, const render::Catalog& catalog) {
+    if (table.is_workbook) return catalog.fill("marks.encoding_invalid", {{"file", table.file}});
     const char* undecoded = table.encoding == nullptr ? "marks.encoding_unknown" : "marks.encoding_wrong";
     return catalog.fill(table.is_decoded ? "marks.encoding_chosen" : undecoded, {{"file", table.file}});
 }
@@ -22,6 +23,7 @@ std::string encoding_text(const LegacyTable& table, const render::Catalog& catal
 void draw_encoding_choice(const PageContext& context, std::uint64_t key, const LegacyTable& table) {
     const Style& style = context.style;
     text_wrapped(encoding_text(table, style.catalog), style.theme.text);
+    if (table.is_workbook) return;
     const EncodingPreview* chosen = table.chosen_preview();
     const std::string label = chosen != nullptr ? encoding_name(*chosen->encoding, style.catalog)
                                                 : std::string(style.text("marks.choose_encoding"));

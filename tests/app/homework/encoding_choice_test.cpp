@@ -1,4 +1,5 @@
 // A table that is not in Unicode waits for the teacher to name its encoding.
+#include <fmt/format.h>
 #include <gmock/gmock.h>
 
 #include "tests/app/homework/homework_helpers.h"
@@ -82,6 +83,26 @@ TEST_F(EncodingChoice, of_a_form_holds_back_the_gradebook) {
     open_as_file(ui, "book.csv", "Student,ID,Section\n김민준,501,A\n");
     EXPECT_FALSE(marking().can_fill_gradebook());
     choose("euc-kr");
+    EXPECT_TRUE(marking().can_fill_gradebook());
+}
+
+TEST_F(EncodingChoice, is_not_offered_for_an_invalid_workbook_which_a_csv_file_replaces) {
+    const std::string line = app::write_hand_in(perfect_hand_in(assignment_in(teacher_copy()), "김민준"));
+    const auto row = [](std::string_view name, std::string_view answers) {
+        return fmt::format("<row><c t='str'><v>{}</v></c><c t='str'><v>{}</v></c></row>", name, answers);
+    };
+    app::ZipWriter workbook;
+    workbook.add("xl/workbook.xml", "<workbook/>");
+    workbook.add("xl/worksheets/sheet1.xml", row("Name", "Answers") + row(kInEucKr, line));
+    open_as_file(ui, "form.xlsx", workbook.finish());
+    wait_until_idle(ui);
+    open_as_file(ui, "book.csv", "Student,ID,Section\n김민준,501,A\n");
+    EXPECT_EQ(marking().rows().at(0).status, app::HandInStatus::Marked);
+    EXPECT_FALSE(marking().can_fill_gradebook());
+    EXPECT_THAT(ui.program().screen_reader_text(), testing::HasSubstr("form.xlsx is not valid"));
+    EXPECT_FALSE(ui.exists("encoding"));
+    add_form("김민준");
+    EXPECT_THAT(names(), testing::ElementsAre("김민준"));
     EXPECT_TRUE(marking().can_fill_gradebook());
 }
 

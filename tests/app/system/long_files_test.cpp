@@ -147,7 +147,7 @@ TEST(LongCsv, names_the_first_line_that_is_not_unicode) {
     const std::string bytes = repeated_text("a,b,c,d,e,f\r\n", 19'999) + "\xB1\xE8\xB9\xCE\xC1\xD8\r\n";
     const auto* korean = &*std::ranges::find(app::kLegacyEncodings, "euc-kr", &app::LegacyEncoding::name);
     const app::Sheet sheet = app::read_csv(bytes, korean).finish();
-    EXPECT_EQ(sheet.legacy_line, "line 20000");
+    EXPECT_EQ(sheet.legacy_place, "line 20000");
     EXPECT_EQ(sheet.records.at(19'999)[0], "김민준");
 }
 
