@@ -167,11 +167,15 @@ void AssignmentEditor::discard_changes() {
 }
 
 StoredDraft AssignmentEditor::to_stored() const {
-    AssignmentDraft readable = draft_;
-    if (readable.tasks.empty()) readable.tasks = {another_question(assignment_, lesson::QuestionKind::Electable)};
+    std::string readable = text_;
+    if (draft_.tasks.empty()) { // the reader needs a task
+        AssignmentDraft padded = draft_;
+        padded.tasks = {another_question(assignment_, lesson::QuestionKind::Electable)};
+        readable = write_draft(base_, padded);
+    }
     return {.title = std::string(draft_.title.in({})),
             .fingerprint = assignment_.fingerprint,
-            .text = write_draft(base_, readable),
+            .text = std::move(readable),
             .saved_text = saved_text_,
             .has_tasks = !draft_.tasks.empty()};
 }

@@ -9,7 +9,7 @@ namespace app {
 struct Download {
     std::vector<HandInRow> rows; // not marked yet, and without the accounts of their paths
     Submitters submitters;
-    std::optional<Gradebook> gradebook; // only a file that the teacher has chosen can be one
+    std::optional<Gradebook> gradebook;                      // only a file that the teacher has chosen can be one
     std::map<std::uint64_t, LegacyTable> legacy_tables = {}; // by their keys
 
     // Returns nullptr if all are decoded. Until then, rows may lack the accounts by which a gradebook finds its

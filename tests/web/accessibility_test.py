@@ -135,6 +135,26 @@ def a_screen_reader_moves_a_slider_and_enters_a_value(page):
     page.until(lambda: "nodes=7" in page.link(), "Enter accepts the value")
 
 
+@test(link="#place=learn&lang=en")
+def a_large_screen_gets_all_its_elements_in_order_but_not_in_one_frame(page):
+    assignment = json.loads((ROOT / "docs" / "examples" / "homework" / "assignment.json").read_text(encoding="utf-8"))
+    assignment["chapters"][0]["beats"] = [{"id": f"q{n}", "task": {"question": "safe"}} for n in range(100)]
+    page.ask("""const original = draw, count = () => document.querySelectorAll("#mirror button").length;
+        window.most_added = 0;
+        draw = () => {
+            const before = count();
+            original();
+            most_added = Math.max(most_added, count() - before);
+        };""")
+    drop(page, {"long.json": json.dumps(assignment).encode()})
+    page.until(lambda: page.ask("return document.querySelectorAll('#mirror button').length") > 500, "the editor is there")
+    page.rests()
+    assert 0 < page.ask("return most_added") < 100
+    titles = [node["name"] for node in Reader(page).nodes("StaticText") if node["name"].partition(". ")[0].isdigit()]
+    assert [int(title.partition(". ")[0]) for title in titles] == list(range(1, 101)), titles
+    Reader(page).find("button", "Save worksheets")
+
+
 def hears(page, text, region="news"):
     """Waits until a live region has this text and no more, because a screen reader speaks all of it."""
     script = "return document.getElementById(arguments[0]).textContent.trim()"

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <initializer_list>
+#include <utility>
 
 #pragma clang diagnostic ignored "-Wextra-semi" // the macro EM_JS ends with a semicolon of its own
 
@@ -22,6 +23,9 @@ EM_JS(void, raftarium_mirror_order, (const ImGuiID* keys, int count, bool is_new
 namespace app {
 namespace {
 
+// A browser needs about 0.2 ms to create and lay out an element.
+constexpr std::size_t kMaxNewNodesPerFrame = 64;
+
 // mirror.js reads the bits in this order.
 int state_bits(const AccessibleNode& node) {
     int bits = 0;
@@ -38,23 +42,32 @@ int state_bits(const AccessibleNode& node) {
 } // namespace
 
 void Mirror::update(const AccessibilityTree& tree) {
-    if (version_ == tree.version()) return;
-    version_ = tree.version();
-    if (tree.nodes() == nodes_) return;
+    const bool is_same_version = std::exchange(version_, tree.version()) == tree.version();
+    if (is_complete_ && (is_same_version || tree.nodes() == nodes_)) return;
+    const bool is_new_screen = std::exchange(visit_, tree.visit()) != tree.visit();
+    // A new screen puts the focus on its title. Any other change may move it to any element, which must then be there.
+    const bool may_wait = is_new_screen || !is_complete_;
+    is_complete_ = true;
+    std::size_t new_count = 0;
+    std::vector<AccessibleNode> nodes;
     std::vector<ImGuiID> keys;
     for (const AccessibleNode& node : tree.nodes()) {
-        keys.push_back(node.key);
         const auto known = std::ranges::find(nodes_, node.key, &AccessibleNode::key);
+        const bool is_over_limit = known == nodes_.end() && ++new_count > kMaxNewNodesPerFrame;
+        if (may_wait && is_over_limit && !node.is_field() && !node.is_in_popup) {
+            is_complete_ = false;
+            continue;
+        }
+        nodes.push_back(node);
+        keys.push_back(node.key);
         if (known != nodes_.end() && *known == node) continue;
         raftarium_mirror_node(node.key, static_cast<int>(node.role), static_cast<int>(node.area), node.name.c_str(),
                               node.value.c_str(), node.description.c_str(), node.group, node.group_name.c_str(),
                               state_bits(node), node.percent, node.rect.x, node.rect.y, node.rect.width,
                               node.rect.height);
     }
-    const bool is_new_screen = visit_ != tree.visit();
-    visit_ = tree.visit();
     raftarium_mirror_order(keys.data(), static_cast<int>(keys.size()), is_new_screen);
-    nodes_ = tree.nodes();
+    nodes_ = std::move(nodes);
 }
 
 } // namespace app

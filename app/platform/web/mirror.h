@@ -9,13 +9,15 @@ namespace app {
 
 class Mirror {
   public:
-    // Passes on the nodes that have changed since the last call.
+    // Passes on the nodes that have changed since the last call. The nodes of a large new screen take several calls.
     void update(const AccessibilityTree& tree);
+    bool is_complete() const { return is_complete_; }
 
   private:
     std::vector<AccessibleNode> nodes_; // as the script knows them
     int version_ = 0;
     int visit_ = 0;
+    bool is_complete_ = true;
 };
 
 } // namespace app

@@ -100,6 +100,7 @@ void Page::on_context_restored() {
 // address.
 void Page::update_page() {
     mirror_.update(program_.accessibility());
+    if (!mirror_.is_complete()) wake();
     script::update_page(ImGui::GetMouseCursor(), program_.window_title(), program_.settings().language);
     show_fields(fields_, fonts_, !program_.has_pending_input());
     const std::optional<Notice>& notice = program_.overlays().notice;
