@@ -97,7 +97,9 @@ std::string undecoded_csv_message(const HomeworkOptions& options) {
 
 file::Problem problem_of(const LegacyTable& undecoded, const HomeworkOptions& options) {
     if (!undecoded.is_workbook) return {undecoded.place, undecoded_csv_message(options)};
-    return {undecoded.place, "is invalid in its encoding, expected the table to be saved as \"CSV UTF-8\""};
+    return {undecoded.place,
+            "has an encoding that is unsupported or does not fit its text, expected this sheet as \"CSV UTF-8\" "
+            "instead of the workbook"};
 }
 
 // Most bytes are valid in the wrong encoding too, so the teacher gets to see some names.

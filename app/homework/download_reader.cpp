@@ -314,14 +314,14 @@ Resumable<> DownloadReader::read_entries(const Item& item, ZipReader& archive) {
 Resumable<> DownloadReader::read_workbook(const Item& item, ZipReader& archive) {
     const std::size_t rows_before = download_.rows.size();
     std::vector<std::string> strings;
-    std::string undecoded_strings; // the name of their entry, if it is invalid in its encoding
+    bool are_strings_decoded = true;
     if (const ZipReader::Entry* shared = archive.find("xl/sharedStrings.xml")) {
         if (!charge(item, {.text_bytes = shared->size})) co_return;
         std::optional<std::string> xml = co_await unpack(item, archive, *shared);
         const XmlOutcome outcome = co_await read_shared_strings(std::move(xml).value_or(""), strings);
         if (outcome == XmlOutcome::Malformed) co_return report(item, HandInStatus::Unreadable);
         if (outcome == XmlOutcome::TooLarge) co_return refuse(item);
-        if (outcome == XmlOutcome::Undecoded) undecoded_strings = shared->name;
+        are_strings_decoded = outcome == XmlOutcome::Read;
     }
     // Searching takes much longer than expanding, so it begins only when all sheets are known to fit the budget.
     std::vector<Sheet> sheets;
@@ -339,8 +339,8 @@ Resumable<> DownloadReader::read_workbook(const Item& item, ZipReader& archive) 
         if (!charge_sheet(item, *sheet)) {
             co_return co_await dispose_of(sheet->records);
         }
-        sheet->legacy_place = sheet->is_decoded ? undecoded_strings : entry.name;
-        sheet->is_decoded = sheet->legacy_place.empty();
+        sheet->is_decoded = sheet->is_decoded && are_strings_decoded;
+        if (!sheet->is_decoded) sheet->legacy_place = entry.name.substr(entry.name.rfind('/') + 1);
         sheets.push_back(std::move(*sheet));
     }
     for (Sheet& sheet : sheets) {

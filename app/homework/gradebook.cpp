@@ -89,7 +89,7 @@ Resumable<std::optional<Gradebook>> Gradebook::recognize(const Sheet& sheet, con
         book.problem_ = {"line 1",
                          fmt::format("has too many columns, expected a table of at most {} cells", kMaxSheetCells)};
     }
-    if (!sheet.is_decoded) book.problem_ = {sheet.legacy_place, "is not UTF-8, expected its encoding to be named"};
+    if (!sheet.is_decoded) book.problem_ = {sheet.legacy_place, "could not be decoded, expected UTF-8"};
     co_return book;
 }
 

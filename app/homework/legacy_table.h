@@ -7,7 +7,7 @@
 namespace app {
 
 // A CSV file is kept, so that it can be read again in another encoding. A workbook declares its own encoding, so its
-// sheet is a LegacyTable only if it is invalid in that one, and there is no other to choose.
+// sheet is a LegacyTable only if that one is unsupported or does not fit, and there is no other to choose.
 struct LegacyTable {
     std::uint64_t key = 0; // a hash of path and contents; in a browser, different files can have the same path
     std::string file;      // as in HandInRow

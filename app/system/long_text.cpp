@@ -13,13 +13,18 @@ struct UnicodeForm {
     std::string_view mark;
     std::size_t unit_bytes = 1;
 
+    // `bytes` must have at least one code unit.
+    unsigned first_unit(std::string_view bytes) const {
+        const auto byte = [&](std::size_t at) { return unsigned{static_cast<unsigned char>(bytes[at])}; };
+        if (unit_bytes == 1) return byte(0);
+        return mark == kUtf16BigEndianMark ? byte(0) << 8U | byte(1) : byte(1) << 8U | byte(0);
+    }
+
     // Returns whether the text must not be cut before `bytes`, because that may split a character or CR LF.
     bool continues(std::string_view bytes) const {
         if (bytes.size() < unit_bytes) return false;
-        const auto byte = [&](std::size_t at) { return unsigned{static_cast<unsigned char>(bytes[at])}; };
-        if (unit_bytes == 1) return bytes.front() == '\n' || (byte(0) & 0xC0U) == 0x80U;
-        const unsigned unit = mark == kUtf16BigEndianMark ? byte(0) << 8U | byte(1) : byte(1) << 8U | byte(0);
-        return unit == '\n' || (unit & 0xFC00U) == 0xDC00U;
+        const unsigned unit = first_unit(bytes);
+        return unit == '\n' || (unit_bytes == 1 ? (unit & 0xC0U) == 0x80U : (unit & 0xFC00U) == 0xDC00U);
     }
 };
 
@@ -100,11 +105,20 @@ Resumable<std::optional<std::string>> decode_long_code_page(std::string_view byt
 }
 
 Resumable<std::string> decode_only_ascii(std::string_view bytes) {
+    const UnicodeForm form = unicode_form_of(bytes);
+    if (bytes.starts_with(form.mark)) bytes.remove_prefix(form.mark.size());
     std::string text;
-    for (std::size_t begin = 0; begin < bytes.size(); begin += kStepEffort.amount) {
+    while (!bytes.empty()) {
         std::string part;
-        for (const char& byte : bytes.substr(begin, kStepEffort.amount))
-            part += static_cast<unsigned char>(byte) >= 0x80 ? kUndecodedByte : std::string_view(&byte, 1);
+        for (auto rest = take_characters(bytes, form); rest.size() >= form.unit_bytes;) {
+            const unsigned unit = form.first_unit(rest);
+            rest.remove_prefix(form.unit_bytes);
+            if (unit < 0x80) {
+                part += static_cast<char>(unit);
+            } else {
+                part += kUndecodedByte;
+            }
+        }
         co_await append_long_text(text, part);
     }
     co_return text;

@@ -28,10 +28,11 @@ Resumable<std::variant<std::string, InvalidLine>> decode_long_unicode(std::strin
 // See os::from_code_page().
 Resumable<std::optional<std::string>> decode_long_code_page(std::string_view bytes, int code_page);
 
-// It stands for each byte beyond ASCII in a text that could not be decoded.
+// It stands for each byte or code unit beyond ASCII in a text that could not be decoded.
 inline constexpr std::string_view kUndecodedByte = "\uFFFD";
 
-// Keeps the bytes that are ASCII, and replaces each of the others with kUndecodedByte.
+// Keeps what is ASCII, and replaces the rest with kUndecodedByte. After the mark of UTF-16, it reads two bytes at a
+// time.
 Resumable<std::string> decode_only_ascii(std::string_view bytes);
 
 // Converts valid UTF-16 that has its byte-order mark to UTF-8, and leaves all other bytes as they are.

@@ -39,7 +39,7 @@ struct Sheet {
     bool has_byte_order_mark = false;
     std::size_t size = 0;    // the bytes of its text, and a few more for each cell
     bool is_cut_off = false; // it has more than kMaxSheetCells cells, or exceeds the size that its reader was given
-    // Where the file stops being valid Unicode: "line 3", or the XML's name in a workbook. Otherwise it is empty.
+    // Where the file stops being valid Unicode: "line 3", or "sheet1.xml" in a workbook. Otherwise it is empty.
     std::string legacy_place = {};
     bool is_decoded = true; // false: its encoding was not named, or does not fit
 

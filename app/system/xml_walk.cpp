@@ -47,25 +47,27 @@ std::size_t better_end_of_piece(std::string_view xml, std::size_t cut, pugi::xml
     return std::min(xml.size(), xml.find('<', cut + 1));
 }
 
-// Converts the XML to UTF-8, and returns false if it is not valid in its encoding. The start of the document shows
-// that, as appendix F of the XML specification describes.
+// Converts the XML to UTF-8, and returns false if its encoding does not fit. The start of the document shows which
+// encoding it has, as appendix F of the XML specification describes.
 Resumable<bool> convert_to_utf8(std::string& xml) {
     constexpr std::size_t kMaxDeclarationBytes = 256;
     pugi::xml_document start;
     const pugi::xml_encoding encoding =
         start.load_buffer(xml.data(), std::min(xml.size(), kMaxDeclarationBytes), pugi::parse_declaration).encoding;
     const LegacyEncoding* declared = find_legacy_encoding(start.child("xml").attribute("encoding").value());
-    if (declared != nullptr && xml.starts_with("<?")) { // a byte-order mark and UTF-16 outweigh the declaration
-        std::optional<std::string> text = co_await decode_long_code_page(xml, declared->code_page);
-        if (text) xml = std::move(*text);
-        co_return text.has_value();
-    }
     if (encoding == pugi::encoding_utf16_le && xml.starts_with('<')) xml.insert(0, kUtf16LittleEndianMark);
     if (encoding == pugi::encoding_utf16_be && xml.starts_with('\0')) xml.insert(0, kUtf16BigEndianMark);
     auto decoded = co_await decode_long_unicode(xml);
-    auto* text = std::get_if<std::string>(&decoded);
-    if (text != nullptr) xml = std::move(*text);
-    co_return text != nullptr;
+    auto* unicode = std::get_if<std::string>(&decoded);
+    if (declared == nullptr || !xml.starts_with("<?")) { // a byte-order mark outweighs the declaration
+        if (unicode != nullptr) xml = std::move(*unicode);
+        co_return unicode != nullptr;
+    }
+    // Text beyond ASCII is seldom valid UTF-8 by chance, so the declaration is then in doubt.
+    std::optional<std::string> text = co_await decode_long_code_page(xml, declared->code_page);
+    if (!text || (unicode != nullptr && unicode->size() != text->size())) co_return false;
+    xml = std::move(*text);
+    co_return true;
 }
 
 class XmlPiece {
@@ -87,7 +89,8 @@ class XmlPiece {
             last = last.last_child();
         // The document may have an element of the same name, but not at this address.
         cut_ = !is_last && last.name() == piece_ + piece.size() + 1 ? last : pugi::xml_node();
-        return is_last ? status_ == pugi::status_ok : !cut_.empty();
+        // A zero byte would end the document early, without an error.
+        return is_last ? status_ == pugi::status_ok && piece.find('\0') == std::string_view::npos : !cut_.empty();
     }
 
     pugi::xml_parse_status status() const { return status_; }

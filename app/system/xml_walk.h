@@ -32,7 +32,7 @@ class XmlVisitor {
 
 enum class XmlOutcome : std::uint8_t {
     Read,
-    Undecoded, // it is invalid in its encoding, so it has been visited as decode_only_ascii() returns it
+    Undecoded, // its encoding is unsupported or does not fit; it is visited as decode_only_ascii() returns it
     Malformed, // what precedes the error has been visited
     TooLarge,
 };

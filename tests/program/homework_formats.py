@@ -1,6 +1,7 @@
 """raftarium mark guesses no encoding, and reads XML and YAML by their standards."""
 
 import base64
+import itertools
 import json
 import os
 import pathlib
@@ -17,7 +18,8 @@ def encoded_workbook(rows, declared, encoding, is_shared=False):
         return shared(strings.index(text)) if is_shared else f"<c t='str'><v>{text}</v></c>"
 
     def xml(root, children):
-        return f'<?xml version="1.0" encoding="{declared}"?><{root}>{"".join(children)}</{root}>'.encode(encoding)
+        text = f'<?xml version="1.0" encoding="{declared}"?><{root}>{"".join(children)}</{root}>'
+        return text.encode(encoding, "surrogatepass")
 
     entries = {"xl/workbook.xml": "<workbook/>",
                "xl/worksheets/sheet1.xml": xml("sheetData", (f"<row>{''.join(map(cell, row))}</row>" for row in rows))}
@@ -91,7 +93,7 @@ class Formats(MarkCommand):
                 ("José Müller", "ISO-8859-1", "latin-1"), ("José Müller", "UTF-16", "utf-16"),
                 ("José Müller", "UTF-16", "utf-16-le"), ("José Müller", "UTF-16", "utf-16-be"),
                 ("José Müller", "UTF-8", "utf-8-sig"), ("Šárka", "Windows-1252", "cp1252"), ("김민준", "EUC-KR", "euc-kr"),
-                ("茅", "GB2312", "gbk"),  # these bytes are valid UTF-8, too
+                ("王伟", "GB2312", "gbk"), ("Ann", "windows-1252", "ascii"),
                 ("José", "windows-1252", "utf-8-sig"), ("José", "windows-1252", "utf-16-le")):
             write({"form.xlsx": encoded_workbook([("Name", "Answers"), (name, LINE[1])], declared, encoding)})
             self.assertEqual(self.rows("name total", "form.xlsx"), [(name, 8)], encoding)
@@ -104,22 +106,29 @@ class Formats(MarkCommand):
         self.assertEqual(self.mark(".").stderr, "")
 
     def test_a_workbook_that_is_invalid_in_its_encoding_gives_no_grade_to_the_name_in_a_copied_hand_in(self):
-        rows = [("Name", "Answers"), ("Jörg", LINE[1]), ("Zoë", LINE[1])]
         write({"book.csv": "Student,ID,Section\nJörg,501,A\nStudent 1,502,A\n"})
-        for entry, is_shared in (("xl/worksheets/sheet1.xml", False), ("xl/sharedStrings.xml", True)):
-            write({"form.xlsx": encoded_workbook(rows, "UTF-8", "cp1252", is_shared)})
+        cases = (("Jörg", "UTF-8", "cp1252"), ("Jörg", "windows-1252", "utf-8"), ("Jörg", "ISO-8859-2", "iso8859-2"),
+                 ("J\ud800", "UTF-16", "utf-16"), ("J\ud800", "UTF-16", "utf-16-be"))
+        for (name, declared, encoding), is_shared in itertools.product(cases, (False, True)):
+            rows = [("Name", "Answers"), (name, LINE[1]), ("Zoë", LINE[1])]
+            write({"form.xlsx": encoded_workbook(rows, declared, encoding, is_shared)})
             self.assertEqual(self.rows("name total flags", "form.xlsx"), [(None, 8, ["unknown_encoding"])] * 2)
             note = self.mark("form.xlsx").stderr
             refusal = self.mark("form.xlsx", "--gradebook", "book.csv", "--encoding", "cp1252", code=2).stderr
             for message in (note, refusal):
-                self.assertRegex(message, f"form.xlsx: .*{entry}: is invalid in its encoding")
+                self.assertRegex(message, "form.xlsx: .*sheet1.xml: has an encoding that")
                 self.assertNotIn("--encoding", message)
 
     def test_a_workbook_that_is_invalid_in_its_encoding_is_no_gradebook(self):
         rows = [("Student", "ID", "Section"), ("Jörg", "501", "A")]
         write({"a.txt": LINE[1], "book.xlsx": encoded_workbook(rows, "UTF-8", "cp1252")})
-        self.assertIn("book.xlsx: xl/worksheets/sheet1.xml: is invalid in its encoding",
+        self.assertIn("book.xlsx: sheet1.xml: has an encoding that",
                       self.mark("a.txt", "--gradebook", "book.xlsx", code=2).stderr)
+
+    def test_a_workbook_in_utf32_is_unreadable_and_not_empty(self):
+        for encoding in ("utf-32", "utf-32-le", "utf-32-be"):
+            write({"form.xlsx": encoded_workbook([("Name", "Answers"), ("Jörg", LINE[1])], "UTF-32", encoding)})
+            self.assertEqual(self.rows("status", "form.xlsx"), [("unreadable",)], encoding)
 
     def test_a_value_that_cannot_be_read_in_parts_has_a_limit(self):
         for mebibytes, status in ((3, "marked"), (5, "too_large")):

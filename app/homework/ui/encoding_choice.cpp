@@ -15,7 +15,8 @@ std::string encoding_name(const LegacyEncoding& encoding, const render::Catalog&
 }
 
 std::string encoding_text(const LegacyTable& table, const render::Catalog& catalog) {
-    if (table.is_workbook) return catalog.fill("marks.encoding_invalid", {{"file", table.file}});
+    if (table.is_workbook)
+        return catalog.fill("marks.encoding_invalid", {{"file", table.file + " (" + table.place + ')'}});
     const char* undecoded = table.encoding == nullptr ? "marks.encoding_unknown" : "marks.encoding_wrong";
     return catalog.fill(table.is_decoded ? "marks.encoding_chosen" : undecoded, {{"file", table.file}});
 }

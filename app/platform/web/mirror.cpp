@@ -54,6 +54,7 @@ void Mirror::update(const AccessibilityTree& tree) {
     for (const AccessibleNode& node : tree.nodes()) {
         const auto known = std::ranges::find(nodes_, node.key, &AccessibleNode::key);
         const bool is_over_limit = known == nodes_.end() && ++new_count > kMaxNewNodesPerFrame;
+        // A field or a popup may take the focus at once.
         if (may_wait && is_over_limit && !node.is_field() && !node.is_in_popup) {
             is_complete_ = false;
             continue;

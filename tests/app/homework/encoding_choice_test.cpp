@@ -99,7 +99,7 @@ TEST_F(EncodingChoice, is_not_offered_for_an_invalid_workbook_which_a_csv_file_r
     open_as_file(ui, "book.csv", "Student,ID,Section\n김민준,501,A\n");
     EXPECT_EQ(marking().rows().at(0).status, app::HandInStatus::Marked);
     EXPECT_FALSE(marking().can_fill_gradebook());
-    EXPECT_THAT(ui.program().screen_reader_text(), testing::HasSubstr("form.xlsx is not valid"));
+    EXPECT_THAT(ui.program().screen_reader_text(), testing::HasSubstr("form.xlsx (sheet1.xml) is unsupported"));
     EXPECT_FALSE(ui.exists("encoding"));
     add_form("김민준");
     EXPECT_THAT(names(), testing::ElementsAre("김민준"));
