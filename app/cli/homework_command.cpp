@@ -104,15 +104,15 @@ file::Problem problem_of(const LegacyTable& undecoded, const HomeworkOptions& op
 
 // Most bytes are valid in the wrong encoding too, so the teacher gets to see some names.
 void report_legacy_tables(const HomeworkOptions& options, const Marking& marking) {
-    for (const auto& [key, table] : marking.legacy_tables()) {
-        const EncodingPreview* preview = table.chosen_preview();
-        const auto [place, message] = problem_of(table, options);
+    for (const LegacyTable* table : marking.legacy_tables()) {
+        const EncodingPreview* preview = table->chosen_preview();
+        const auto [place, message] = problem_of(*table, options);
         const std::string note =
             preview != nullptr
                 ? fmt::format("read as {}, it has {}", preview->encoding->name, preview->names)
                 : fmt::format("{}: {}; its hand-ins are marked, but its names and headers beyond ASCII are not used",
                               place, message);
-        report_notes(table.path, std::array{note});
+        report_notes(table->path, std::array{note});
     }
 }
 
@@ -303,14 +303,14 @@ int mark(const HomeworkOptions& options, const Assignment& assignment, const Lan
     marking.add(read_download(options.files, own_files, options.encoding));
     finish_marking(marking); // without an assignment, this only reads the files
     if (!options.gradebook.empty()) {
-        if (const LegacyTable* table = marking.find_undecoded_table())
-            return report_bad_input(table->path, problem_of(*table, options));
         if (const int code = add_gradebook(options, marking); code != kExitSuccess) return code;
     }
     marking.set_assignment(assignment);
     const std::optional<EarlierGrades> earlier =
         options.filled.empty() ? std::nullopt : read_earlier_grades(options, marking);
     finish_marking(marking);
+    if (const LegacyTable* table = marking.find_undecoded_table(); table != nullptr && !options.gradebook.empty())
+        return report_bad_input(table->path, problem_of(*table, options));
     // Only the submissions show whether a worksheet that is not in English has groups.
     if (!options.gradebook.empty() && !marking.can_fill_gradebook())
         return report_bad_input(options.gradebook, *marking.gradebook()->problem());

@@ -291,7 +291,9 @@ Resumable<> assign_accounts(std::vector<HandInRow>& rows, const Submitters& subm
         if (accounts.empty()) {
             accounts.push_back(row.account);
         } else {
-            row.line = 0; // a table that one student has uploaded is not a form, so its lines mean nothing
+            // A table that one student has uploaded is not a form, so its lines and its encoding mean nothing.
+            row.line = 0;
+            row.legacy_table = 0;
         }
         if (accounts.size() > 1 && !copies[raft::join(accounts, "\n", &Account::id)].admit(row, accounts.size()))
             continue;

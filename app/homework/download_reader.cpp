@@ -72,6 +72,7 @@ class DownloadReader {
         const Sheet::Record* record = nullptr;
         Account account;
         std::size_t line = 0; // as in HandInRow
+        bool may_hide_author = false;
         bool is_too_large = false;
     };
 
@@ -456,6 +457,7 @@ Resumable<> DownloadReader::read_responses(const Item& item, std::span<Response>
         HandInRow origin = item.row();
         origin.line = response.line;
         origin.account = response.account;
+        origin.may_hide_author = response.may_hide_author;
         if (response.is_too_large) {
             origin.status = HandInStatus::TooLarge;
             download_.rows.push_back(std::move(origin));
@@ -483,7 +485,8 @@ Resumable<> DownloadReader::read_form(const Item& item, const Sheet& sheet) {
     const FormLayout form = co_await form_layout_of(sheet);
     std::vector<Response> responses;
     for (const Sheet::Record& record : std::span(sheet.records).subspan(form.first_response)) {
-        responses.push_back({&record, account_in_record(form.columns, record), record.line});
+        responses.push_back(
+            {&record, account_in_record(form.columns, record), record.line, form.may_hide_author(record)});
         co_await record.effort();
     }
     co_await read_responses(item, responses);
@@ -538,7 +541,7 @@ Resumable<bool> DownloadReader::read_table(const Item& item, const Sheet& sheet,
 
 const LegacyTable* Download::find_undecoded_table() const {
     for (const auto& [key, table] : legacy_tables) {
-        if (!table.is_decoded) return &table;
+        if (!table.is_decoded && !table.is_of_one_student) return &table;
     }
     return nullptr;
 }

@@ -61,6 +61,7 @@ const ListedStudent* only_match(const AccountIndex& index, const std::string& te
 // Returns the gradebook's student for the row, or nullptr. The name that the student has typed counts only if nothing
 // else identifies them, because it may come from a copied file.
 const ListedStudent* listed_student(const AccountIndex& index, const HandInRow& row) {
+    if (row.flags.contains(HandInFlag::UnknownEncoding)) return nullptr;
     if (row.account.id.empty() && row.account.name.empty()) return only_match(index, row.hand_in.student);
     for (const std::string& text : {row.account.email, row.account.number, row.account.name}) {
         if (const ListedStudent* student = only_match(index, text)) return student;

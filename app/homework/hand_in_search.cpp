@@ -21,6 +21,10 @@ Resumable<std::size_t> count_whole_hand_ins(const Sheet::Record& record) {
     co_return co_await count_whole_hand_ins(text);
 }
 
+bool is_garbled(std::string_view cell) {
+    return cell.substr(0, kMaxHeaderBytes).find(kUndecodedByte) != std::string_view::npos;
+}
+
 } // namespace
 
 // UTF-16 has zero bytes too, but never three in a row.
@@ -65,6 +69,13 @@ Resumable<bool> breaks_hand_ins(const Sheet& sheet, std::string_view text) {
 
 // The header may be anywhere before the first whole hand-in: a title may stand above it, and it may itself quote the
 // marker with which hand-ins begin.
+bool FormLayout::may_hide_author(const Sheet::Record& record) const {
+    for (std::size_t column = 0; column < std::min(columns.size(), record.cells.size()); ++column) {
+        if (columns[column] != ColumnKind::Other && is_garbled(record[column])) return true;
+    }
+    return has_garbled_header;
+}
+
 Resumable<FormLayout> form_layout_of(const Sheet& sheet) {
     constexpr std::size_t kMaxSearchedCells = 20'000;
     FormLayout layout;
@@ -74,7 +85,9 @@ Resumable<FormLayout> form_layout_of(const Sheet& sheet) {
         if (searched_cells > kMaxSearchedCells) break;
         const std::size_t hand_ins = co_await count_whole_hand_ins(sheet.records[i]);
         if (hand_ins > 0) break;
-        layout = {.columns = column_kinds(sheet.records[i]), .first_response = i + 1};
+        layout.columns = column_kinds(sheet.records[i]);
+        layout.first_response = i + 1;
+        if (std::ranges::any_of(sheet.records[i].cells, is_garbled)) layout.has_garbled_header = true;
         if (!layout.columns.empty()) co_return layout;
     }
     const bool is_first_a_response = co_await has_hand_in(sheet.records.front());

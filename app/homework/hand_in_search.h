@@ -22,6 +22,11 @@ Resumable<bool> breaks_hand_ins(const Sheet& sheet, std::string_view text);
 struct FormLayout {
     std::vector<ColumnKind> columns; // empty if no header was recognized
     std::size_t first_response = 0;  // an index into the records
+    bool has_garbled_header = false;
+
+    // Returns whether a cell that names the record's author, or a header, has kUndecodedByte. A valid file has it too
+    // if another program has failed to decode the table, and then saved it.
+    bool may_hide_author(const Sheet::Record& record) const;
 };
 
 // The sheet must have a record.

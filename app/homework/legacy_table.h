@@ -16,6 +16,8 @@ struct LegacyTable {
     bool is_workbook = false;
     bool is_decoded = false;   // false: its hand-ins were read, but no names beyond ASCII
     bool is_gradebook = false; // it is Download::gradebook
+    // Its path has turned out to name a student, so its encoding does not matter. Marking sets this.
+    bool is_of_one_student = false;
 
     // These are only for a CSV file.
     std::string bytes = {};

@@ -172,7 +172,9 @@ Resumable<std::set<std::uint64_t>> Marking::tables_replaced_by(const Download& d
     if (received_.legacy_tables.empty()) co_return replaced;
     std::set<std::string> new_responses;
     for (const HandInRow& row : download.rows) {
-        new_responses.insert(response_key(row));
+        // Without their names, the responses may as well be another student's copies.
+        const auto table = download.legacy_tables.find(row.legacy_table);
+        if (table == download.legacy_tables.end() || table->second.is_decoded) new_responses.insert(response_key(row));
         co_await kRowEffort;
     }
     std::map<std::uint64_t, bool> has_all_responses; // by the tables that have any
@@ -188,6 +190,14 @@ Resumable<std::set<std::uint64_t>> Marking::tables_replaced_by(const Download& d
     co_return replaced;
 }
 
+std::vector<const LegacyTable*> Marking::legacy_tables() const {
+    std::vector<const LegacyTable*> tables;
+    for (const auto& [key, table] : received_.legacy_tables) {
+        if (!table.is_of_one_student) tables.push_back(&table);
+    }
+    return tables;
+}
+
 void Marking::choose_encoding(std::uint64_t table, const LegacyEncoding& encoding) {
     add(read_table_again(table, encoding));
 }
@@ -195,8 +205,8 @@ void Marking::choose_encoding(std::uint64_t table, const LegacyEncoding& encodin
 // The table is looked up when its turn has come, because an earlier reading may replace it.
 Resumable<Download> Marking::read_table_again(std::uint64_t table, const LegacyEncoding& encoding) const {
     Download download;
-    if (legacy_tables().contains(table)) {
-        download = co_await read_again(legacy_tables().at(table), encoding);
+    if (received_.legacy_tables.contains(table)) {
+        download = co_await read_again(received_.legacy_tables.at(table), encoding);
     }
     co_return download;
 }
@@ -247,8 +257,8 @@ Resumable<> Marking::merge_first_download() {
     Download& download = readings_.front().result();
     std::map<std::uint64_t, const LegacyEncoding*> chosen;
     for (const auto& [key, table] : download.legacy_tables) {
-        const auto earlier = legacy_tables().find(key);
-        if (table.encoding == nullptr && earlier != legacy_tables().end() && earlier->second.is_decoded)
+        const auto earlier = received_.legacy_tables.find(key);
+        if (table.encoding == nullptr && earlier != received_.legacy_tables.end() && earlier->second.is_decoded)
             chosen[key] = earlier->second.encoding;
     }
     co_await merge(download);
@@ -337,16 +347,33 @@ void Marking::set_choices(HandInChoices choices) {
     invalidate();
 }
 
+// Flags the rows whose authors could not be read, and notes the tables that no row depends on. The rows must have the
+// accounts of their paths.
+Resumable<> Marking::flag_unknown_encodings(std::vector<HandInRow>& rows) {
+    std::set<std::uint64_t> used_tables;
+    for (HandInRow& row : rows) {
+        used_tables.insert(row.legacy_table);
+        const auto table = received_.legacy_tables.find(row.legacy_table);
+        const bool is_undecoded = table != received_.legacy_tables.end() && !table->second.is_decoded;
+        if (row.account.id.empty() && (is_undecoded || (row.may_hide_author && row.account.name.empty())))
+            row.flags.insert(HandInFlag::UnknownEncoding);
+        co_await kRowEffort;
+    }
+    for (auto& [key, table] : received_.legacy_tables)
+        table.is_of_one_student = !table.is_gradebook && !used_tables.contains(key);
+}
+
 // Gives each row its student's account.
 Resumable<> Marking::identify_students(std::vector<HandInRow>& rows) {
     std::set<std::string> listed;
-    if (can_fill_gradebook()) {
+    if (gradebook() != nullptr && !gradebook()->problem()) {
         for (const ListedStudent& student : gradebook()->students()) {
             listed.insert(student.account.key());
             co_await kRowEffort;
         }
     }
     co_await assign_accounts(rows, received_.submitters, listed);
+    co_await flag_unknown_encodings(rows);
     if (received_.gradebook) {
         co_await received_.gradebook->check_for_groups(rows);
     }
@@ -355,9 +382,6 @@ Resumable<> Marking::identify_students(std::vector<HandInRow>& rows) {
     }
     co_await number_anonymous_files(rows);
     for (HandInRow& row : rows) {
-        const auto table = legacy_tables().find(row.legacy_table);
-        if (table != legacy_tables().end() && !table->second.is_decoded && row.account.id.empty())
-            row.flags.insert(HandInFlag::UnknownEncoding);
         if (has_other_name(row)) row.flags.insert(HandInFlag::OtherName);
         if (!row.platform_status.empty()) row.flags.insert(HandInFlag::PlatformStatus);
         co_await kRowEffort;

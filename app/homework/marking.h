@@ -34,7 +34,8 @@ class Marking {
     // Makes the last clear() final.
     void forget_cleared();
     bool can_undo_clear() const { return cleared_.has_value(); }
-    const std::map<std::uint64_t, LegacyTable>& legacy_tables() const { return received_.legacy_tables; }
+    // Returns those whose encoding matters.
+    std::vector<const LegacyTable*> legacy_tables() const;
     const LegacyTable* find_undecoded_table() const { return received_.find_undecoded_table(); }
     // Reads one of these tables again.
     void choose_encoding(std::uint64_t table, const LegacyEncoding& encoding);
@@ -109,6 +110,7 @@ class Marking {
     Resumable<> merge_first_download();
     Resumable<> free_discarded();
     Resumable<> mark_next_row();
+    Resumable<> flag_unknown_encodings(std::vector<HandInRow>& rows);
     Resumable<> identify_students(std::vector<HandInRow>& rows);
     Resumable<> compare();
     Resumable<> compute_grades();

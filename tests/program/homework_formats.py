@@ -58,6 +58,24 @@ class Formats(MarkCommand):
         write({"form.csv": form.encode("utf-16-le")})
         self.assertEqual(self.rows("name status", "form.csv"), [(None, "marked"), (None, "unreadable")])
 
+    def test_a_name_that_another_program_has_garbled_gives_no_grade_to_the_name_in_a_copied_hand_in(self):
+        write({"book.csv": "Student,ID,Section\nJörg,501,A\nStudent 1,502,A\nAnn,503,A\n"})
+        for header, name, grade_of_ann in (("Name", "J\ufffdrg", "8.00"), ("\ufffd\ufffd", "Jörg", "")):
+            write({"form.csv": f"{header},Answers\n{name},{LINE[1]}\nAnn,{LINE[2]}\n"})
+            self.assertEqual(self.grades("form.csv", "--gradebook", "book.csv", column=3), ["", "", grade_of_ann])
+            self.assertEqual(dict(self.rows("line flags", "form.csv"))[2], ["unknown_encoding"])
+            os.remove("filled.csv")  # its grades would be kept
+
+    def test_a_students_own_table_in_chaoxings_download_does_not_hold_back_the_gradebook(self):
+        own_files = {"a.csv": f"答案,{LINE[1]}".encode("gbk"),
+                     "a.xlsx": encoded_workbook([("答案", LINE[1])], "UTF-8", "gbk")}
+        for name, contents in own_files.items():
+            write({"class.zip": packed({"20260501-Student 1.zip": packed({name: contents})}),
+                   "book.csv": "Student,ID,Section\nStudent 1,502,A\n"})
+            self.assertEqual(self.grades("class.zip", "--gradebook", "book.csv", column=3), ["8.00"])
+            self.assertEqual(self.mark("class.zip").stderr, "")
+            os.remove("filled.csv")
+
     def test_a_gradebook_is_filled_only_if_it_can_be_decoded(self):
         text = "Student,ID,SIS Login ID,Section\nMüller,501,s1@example.org,Aß\n"
         write({"form.csv": f"Email,Answers\ns1@example.org,{LINE[1]}\n", "book.csv": text.encode("cp1252")})

@@ -51,7 +51,7 @@ enum class HandInFlag : std::uint8_t {
     GradeReplaced,   // the same, but the teacher has asked to replace it
     LaterFile,       // the hand-in counts because it was uploaded after the student's other ones
     PlatformStatus,  // the platform calls the submission late, a draft or the like
-    UnknownEncoding, // its table is not decoded, so its author is unknown, and it is compared with no other row
+    UnknownEncoding, // its names could not be decoded, so its author is unknown, and it is compared with no other row
 };
 // In the order of HandInFlag.
 inline constexpr std::array<std::string_view, 10> kHandInFlagNames{
@@ -75,6 +75,7 @@ struct HandInRow {
     std::uint32_t upload_time = 0;    // higher for a later upload; 0 if it is unknown
     bool is_anonymous = false;        // the platform hides the student's name from the teacher
     std::uint64_t legacy_table = 0;   // the key in Download::legacy_tables of its file, or 0
+    bool may_hide_author = false;     // see FormLayout::may_hide_author()
 
     std::string place() const { return line == 0 ? file : file + ':' + std::to_string(line); }
     bool has_hand_in() const { return !hand_in.student.empty(); }

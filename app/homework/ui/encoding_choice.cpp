@@ -21,7 +21,7 @@ std::string encoding_text(const LegacyTable& table, const render::Catalog& catal
     return catalog.fill(table.is_decoded ? "marks.encoding_chosen" : undecoded, {{"file", table.file}});
 }
 
-void draw_encoding_choice(const PageContext& context, std::uint64_t key, const LegacyTable& table) {
+void draw_encoding_choice(const PageContext& context, const LegacyTable& table) {
     const Style& style = context.style;
     text_wrapped(encoding_text(table, style.catalog), style.theme.text);
     if (table.is_workbook) return;
@@ -33,7 +33,7 @@ void draw_encoding_choice(const PageContext& context, std::uint64_t key, const L
     for (const EncodingPreview& preview : table.previews) {
         const std::string item = preview.names + " · " + encoding_name(*preview.encoding, style.catalog);
         if (combo_item(item + "###" + std::string(preview.encoding->name), &preview == chosen))
-            context.actions.emplace_back(ChooseEncoding{{}, key, preview.encoding});
+            context.actions.emplace_back(ChooseEncoding{{}, table.key, preview.encoding});
     }
     end_combo();
 }
@@ -41,10 +41,10 @@ void draw_encoding_choice(const PageContext& context, std::uint64_t key, const L
 } // namespace
 
 void draw_encoding_choices(const PageContext& context, const Marking& marking) {
-    for (const auto& entry : marking.legacy_tables()) {
-        ImGui::PushID(std::to_string(entry.first).c_str());
-        const auto draw = [&] { draw_encoding_choice(context, entry.first, entry.second); };
-        if (entry.second.is_decoded) {
+    for (const LegacyTable* table : marking.legacy_tables()) {
+        ImGui::PushID(std::to_string(table->key).c_str());
+        const auto draw = [&] { draw_encoding_choice(context, *table); };
+        if (table->is_decoded) {
             draw();
         } else {
             tinted_box(context.style, context.style.theme.candidate, draw);
@@ -55,8 +55,8 @@ void draw_encoding_choices(const PageContext& context, const Marking& marking) {
 
 std::string spoken_encoding_choices(const Marking& marking, const render::Catalog& catalog) {
     std::string text;
-    for (const auto& [key, table] : marking.legacy_tables()) {
-        if (!table.is_decoded) text += encoding_text(table, catalog) + ' ';
+    for (const LegacyTable* table : marking.legacy_tables()) {
+        if (!table->is_decoded) text += encoding_text(*table, catalog) + ' ';
     }
     return text;
 }

@@ -7,7 +7,7 @@
 namespace app {
 
 struct ChooseEncoding : ScreenAction {
-    std::uint64_t table = 0; // a key of Marking::legacy_tables()
+    std::uint64_t table = 0; // see LegacyTable::key
     const LegacyEncoding* encoding = nullptr;
 };
 

@@ -77,6 +77,14 @@ TEST_F(EncodingChoice, keeps_another_form_of_the_same_name) {
     EXPECT_EQ(marking().legacy_tables().size(), 2U);
 }
 
+TEST_F(EncodingChoice, keeps_another_undecoded_form_with_a_copy_of_the_hand_in) {
+    add_form("Jos\xE9");
+    wait_until_idle(ui);
+    const std::string line = app::write_hand_in(marking().rows().at(0).hand_in);
+    open_as_file(ui, "other.csv", "Name,Answers\nZo\xEB," + line + '\n');
+    EXPECT_EQ(marking().rows().size(), 2U);
+}
+
 TEST_F(EncodingChoice, of_a_form_holds_back_the_gradebook) {
     add_form(kInEucKr);
     wait_until_idle(ui);

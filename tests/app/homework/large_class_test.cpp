@@ -110,7 +110,7 @@ TEST_F(LargeClass, an_encoding_that_is_chosen_late_does_not_bring_back_a_replace
     marking.set_assignment(assignment);
     marking.add(app::read_download({written("old.csv", "Name,Answers\nJos\xE9," + hand_in_of(1))}).finish());
     marking.add(app::read_download({written("new.csv", "Name,Answers\nJosé," + hand_in_of(1))}));
-    marking.choose_encoding(marking.legacy_tables().begin()->first, app::kLegacyEncodings.front());
+    marking.choose_encoding(marking.legacy_tables().front()->key, app::kLegacyEncodings.front());
     table_of(marking);
     ASSERT_EQ(marking.rows().size(), 1U);
     EXPECT_EQ(marking.rows().front().file, "new.csv");
