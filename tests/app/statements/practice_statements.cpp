@@ -508,6 +508,7 @@ const Registration kPractice([](Registry& registry) {
                             "marks.column",
                             "marks.encoding_unknown",
                             "marks.encoding_wrong",
+                            "marks.encoding_invalid",
                             "marks.encoding_chosen",
                             "marks.attention",
                             "marks.commonest",
