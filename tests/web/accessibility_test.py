@@ -147,7 +147,7 @@ def a_large_screen_gets_all_its_elements_in_order_but_not_in_one_frame(page):
             most_added = Math.max(most_added, count() - before);
         };""")
     drop(page, {"long.json": json.dumps(assignment).encode()})
-    page.until(lambda: page.ask("return document.querySelectorAll('#mirror button').length") > 500, "the editor is there")
+    page.until(lambda: page.ask("return document.querySelectorAll('#mirror button').length > 500"), "the editor opens")
     page.rests()
     assert 0 < page.ask("return most_added") < 100
     titles = [node["name"] for node in Reader(page).nodes("StaticText") if node["name"].partition(". ")[0].isdigit()]
