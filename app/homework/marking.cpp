@@ -24,6 +24,12 @@ std::string response_key(const HandInRow& row) {
     return row.line != 0 && row.has_hand_in() ? std::to_string(row.line) + ':' + hand_in_hash(row) : "";
 }
 
+// Returns whether the file is named after the original, as "form UTF-8.csv" is after "form.xlsx".
+bool is_named_after(std::string_view file, std::string_view original) {
+    original.remove_prefix(original.rfind('/') + 1);
+    return file.substr(file.rfind('/') + 1).starts_with(original.substr(0, original.rfind('.')));
+}
+
 std::string search_text_of(const HandInRow& row) {
     const auto& [platform, id, name, number, email] = row.account;
     return folded_name(row.is_anonymous ? id
@@ -170,22 +176,37 @@ void Marking::add(Download download) {
 Resumable<std::set<std::uint64_t>> Marking::tables_replaced_by(const Download& download) const {
     std::set<std::uint64_t> replaced;
     if (received_.legacy_tables.empty()) co_return replaced;
-    std::set<std::string> new_responses;
+    std::map<std::string, std::string_view> new_responses; // their files, by response_key()
     for (const HandInRow& row : download.rows) {
         // Without their names, the responses may as well be another student's copies.
         const auto table = download.legacy_tables.find(row.legacy_table);
-        if (table == download.legacy_tables.end() || table->second.is_decoded) new_responses.insert(response_key(row));
+        if (table == download.legacy_tables.end() || table->second.is_decoded)
+            new_responses.emplace(response_key(row), row.file);
         co_await kRowEffort;
     }
-    std::map<std::uint64_t, bool> has_all_responses; // by the tables that have any
+    struct Overlap {
+        std::size_t responses = 0;
+        std::size_t repeated = 0; // in the download
+        std::string_view new_file;
+    };
+    std::map<std::uint64_t, Overlap> overlaps; // by table
     for (const HandInRow& row : received_.rows) {
-        const std::string response = response_key(row);
-        if (!response.empty())
-            has_all_responses.try_emplace(row.legacy_table, true).first->second &= new_responses.contains(response);
         co_await kRowEffort;
+        const std::string response = response_key(row);
+        if (response.empty()) continue;
+        Overlap& overlap = overlaps[row.legacy_table];
+        ++overlap.responses;
+        if (const auto found = new_responses.find(response); found != new_responses.end()) {
+            ++overlap.repeated;
+            overlap.new_file = found->second;
+        }
     }
     for (const auto& [key, table] : received_.legacy_tables) {
-        if (download.legacy_tables.contains(key) || has_all_responses[key]) replaced.insert(key);
+        const Overlap& overlap = overlaps[key];
+        // A single response may be on the same line of another form because a student has copied it.
+        const bool is_convincing = overlap.repeated > 1 || is_named_after(overlap.new_file, table.file);
+        const bool has_come_again = overlap.repeated > 0 && overlap.repeated == overlap.responses && is_convincing;
+        if (download.legacy_tables.contains(key) || has_come_again) replaced.insert(key);
     }
     co_return replaced;
 }

@@ -77,12 +77,21 @@ TEST_F(EncodingChoice, keeps_another_form_of_the_same_name) {
     EXPECT_EQ(marking().legacy_tables().size(), 2U);
 }
 
-TEST_F(EncodingChoice, keeps_another_undecoded_form_with_a_copy_of_the_hand_in) {
+TEST_F(EncodingChoice, keeps_a_form_whose_only_hand_in_another_form_has_too) {
     add_form("Jos\xE9");
-    wait_until_idle(ui);
     const std::string line = app::write_hand_in(marking().rows().at(0).hand_in);
-    open_as_file(ui, "other.csv", "Name,Answers\nZo\xEB," + line + '\n');
+    open_as_file(ui, "other.csv", "Name,Answers\nAnn," + line + '\n');
     EXPECT_EQ(marking().rows().size(), 2U);
+    open_as_file(ui, "form 2.csv", "Name,Answers\nZo\xEB," + line + '\n');
+    EXPECT_EQ(marking().rows().size(), 3U);
+}
+
+TEST_F(EncodingChoice, ends_when_all_responses_come_again_under_another_name) {
+    const std::string line = app::write_hand_in(perfect_hand_in(assignment_in(teacher_copy()), "Ann"));
+    open_as_file(ui, "form.csv", "Name,Answers\nJos\xE9," + line + "\nAnn," + line + '\n');
+    ASSERT_EQ(marking().legacy_tables().size(), 1U);
+    open_as_file(ui, "saved.csv", "Name,Answers\nJosé," + line + "\nAnn," + line + '\n');
+    EXPECT_THAT(names(), testing::UnorderedElementsAre("José", "Ann"));
 }
 
 TEST_F(EncodingChoice, of_a_form_holds_back_the_gradebook) {

@@ -108,12 +108,12 @@ TEST_F(LargeClass, clearing_and_undoing_at_any_step_changes_no_mark) {
 TEST_F(LargeClass, an_encoding_that_is_chosen_late_does_not_bring_back_a_replaced_table) {
     app::Marking marking;
     marking.set_assignment(assignment);
-    marking.add(app::read_download({written("old.csv", "Name,Answers\nJos\xE9," + hand_in_of(1))}).finish());
-    marking.add(app::read_download({written("new.csv", "Name,Answers\nJosé," + hand_in_of(1))}));
+    marking.add(app::read_download({written("form.csv", "Name,Answers\nJos\xE9," + hand_in_of(1))}).finish());
+    marking.add(app::read_download({written("form 2.csv", "Name,Answers\nJosé," + hand_in_of(1))}));
     marking.choose_encoding(marking.legacy_tables().front()->key, app::kLegacyEncodings.front());
     table_of(marking);
     ASSERT_EQ(marking.rows().size(), 1U);
-    EXPECT_EQ(marking.rows().front().file, "new.csv");
+    EXPECT_EQ(marking.rows().front().file, "form 2.csv");
 }
 
 TEST_F(LargeClass, a_stray_hand_in_does_not_decide_which_assignment_they_are_for) {
