@@ -277,7 +277,7 @@ Resumable<> DownloadReader::read_document(const Item& item, ZipReader& archive, 
     if (!xml) co_return;
     const DocumentText document = co_await read_document_text(std::move(*xml));
     if (document.outcome == XmlOutcome::TooLarge) co_return refuse(item);
-    if (document.outcome != XmlOutcome::Read) {
+    if (document.outcome == XmlOutcome::Malformed || document.outcome == XmlOutcome::Undecoded) {
         const bool is_of_use = co_await contains_hand_in(document.text);
         if (!is_of_use) co_return report(item, HandInStatus::Unreadable);
     }
@@ -315,14 +315,13 @@ Resumable<> DownloadReader::read_entries(const Item& item, ZipReader& archive) {
 Resumable<> DownloadReader::read_workbook(const Item& item, ZipReader& archive) {
     const std::size_t rows_before = download_.rows.size();
     std::vector<std::string> strings;
-    bool are_strings_decoded = true;
+    XmlOutcome outcome = XmlOutcome::Read; // of the shared strings
     if (const ZipReader::Entry* shared = archive.find("xl/sharedStrings.xml")) {
         if (!charge(item, {.text_bytes = shared->size})) co_return;
         std::optional<std::string> xml = co_await unpack(item, archive, *shared);
-        const XmlOutcome outcome = co_await read_shared_strings(std::move(xml).value_or(""), strings);
+        outcome = co_await read_shared_strings(std::move(xml).value_or(""), strings);
         if (outcome == XmlOutcome::Malformed) co_return report(item, HandInStatus::Unreadable);
         if (outcome == XmlOutcome::TooLarge) co_return refuse(item);
-        are_strings_decoded = outcome == XmlOutcome::Read;
     }
     // Searching takes much longer than expanding, so it begins only when all sheets are known to fit the budget.
     std::vector<Sheet> sheets;
@@ -340,7 +339,8 @@ Resumable<> DownloadReader::read_workbook(const Item& item, ZipReader& archive) 
         if (!charge_sheet(item, *sheet)) {
             co_return co_await dispose_of(sheet->records);
         }
-        sheet->is_decoded = sheet->is_decoded && are_strings_decoded;
+        if (outcome == XmlOutcome::Undecoded) sheet->is_decoded = false;
+        if (outcome == XmlOutcome::Legacy) sheet->declares_legacy_encoding = true;
         if (!sheet->is_decoded) sheet->legacy_place = entry.name.substr(entry.name.rfind('/') + 1);
         sheets.push_back(std::move(*sheet));
     }

@@ -25,6 +25,10 @@ bool is_garbled(std::string_view cell) {
     return cell.substr(0, kMaxHeaderBytes).find(kUndecodedByte) != std::string_view::npos;
 }
 
+bool is_beyond_ascii(std::string_view cell) {
+    return std::ranges::any_of(cell.substr(0, kMaxHeaderBytes), [](unsigned char byte) { return byte >= 0x80; });
+}
+
 } // namespace
 
 // UTF-16 has zero bytes too, but never three in a row.
@@ -87,7 +91,9 @@ Resumable<FormLayout> form_layout_of(const Sheet& sheet) {
         if (hand_ins > 0) break;
         layout.columns = column_kinds(sheet.records[i]);
         layout.first_response = i + 1;
-        if (std::ranges::any_of(sheet.records[i].cells, is_garbled)) layout.has_garbled_header = true;
+        // A false declaration garbles text without leaving any kUndecodedByte.
+        const auto may_be_garbled = sheet.declares_legacy_encoding ? is_beyond_ascii : is_garbled;
+        if (std::ranges::any_of(sheet.records[i].cells, may_be_garbled)) layout.has_garbled_header = true;
         if (!layout.columns.empty()) co_return layout;
     }
     const bool is_first_a_response = co_await has_hand_in(sheet.records.front());

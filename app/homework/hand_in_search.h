@@ -24,8 +24,8 @@ struct FormLayout {
     std::size_t first_response = 0;  // an index into the records
     bool has_garbled_header = false;
 
-    // Returns whether a cell that names the record's author, or a header, has kUndecodedByte. A valid file has it too
-    // if another program has failed to decode the table, and then saved it.
+    // Returns whether the author's name may have been lost, because a header or the cell with that name is garbled.
+    // Even a valid file can be garbled, if the program that saved it had misread the table.
     bool may_hide_author(const Sheet::Record& record) const;
 };
 

@@ -186,6 +186,7 @@ Resumable<std::optional<Sheet>> read_xlsx_sheet(std::string xml, const std::vect
     Sheet sheet = visitor.take_sheet();
     if (outcome == XmlOutcome::TooLarge) sheet.is_cut_off = true;
     sheet.is_decoded = outcome != XmlOutcome::Undecoded;
+    sheet.declares_legacy_encoding = outcome == XmlOutcome::Legacy;
     co_return sheet;
 }
 

@@ -41,7 +41,8 @@ struct Sheet {
     bool is_cut_off = false; // it has more than kMaxSheetCells cells, or exceeds the size that its reader was given
     // Where the file stops being valid Unicode: "line 3", or "sheet1.xml" in a workbook. Otherwise it is empty.
     std::string legacy_place = {};
-    bool is_decoded = true; // false: its encoding was not named, or does not fit
+    bool is_decoded = true;                // false: its encoding was not named, or does not fit
+    bool declares_legacy_encoding = false; // see XmlOutcome::Legacy
 
     // These two are for readers. end_record() adds the record unless it is empty, and begins the next one in its place.
     void end_record(Record& record);

@@ -47,9 +47,9 @@ std::size_t better_end_of_piece(std::string_view xml, std::size_t cut, pugi::xml
     return std::min(xml.size(), xml.find('<', cut + 1));
 }
 
-// Converts the XML to UTF-8, and returns false if its encoding does not fit. The start of the document shows which
+// Converts the XML to UTF-8, and returns Read, Legacy or Undecoded. The start of the document shows which
 // encoding it has, as appendix F of the XML specification describes.
-Resumable<bool> convert_to_utf8(std::string& xml) {
+Resumable<XmlOutcome> convert_to_utf8(std::string& xml) {
     constexpr std::size_t kMaxDeclarationBytes = 256;
     pugi::xml_document start;
     const pugi::xml_encoding encoding =
@@ -61,13 +61,13 @@ Resumable<bool> convert_to_utf8(std::string& xml) {
     auto* unicode = std::get_if<std::string>(&decoded);
     if (declared == nullptr || !xml.starts_with("<?")) { // a byte-order mark outweighs the declaration
         if (unicode != nullptr) xml = std::move(*unicode);
-        co_return unicode != nullptr;
+        co_return unicode != nullptr ? XmlOutcome::Read : XmlOutcome::Undecoded;
     }
     // Text beyond ASCII is seldom valid UTF-8 by chance, so the declaration is then in doubt.
     std::optional<std::string> text = co_await decode_long_code_page(xml, declared->code_page);
-    if (!text || (unicode != nullptr && unicode->size() != text->size())) co_return false;
+    if (!text || (unicode != nullptr && unicode->size() != text->size())) co_return XmlOutcome::Undecoded;
     xml = std::move(*text);
-    co_return true;
+    co_return XmlOutcome::Legacy;
 }
 
 class XmlPiece {
@@ -136,8 +136,8 @@ class XmlPiece {
 } // namespace
 
 Resumable<XmlOutcome> walk_xml(std::string xml, XmlVisitor& visitor) {
-    const bool is_decoded = co_await convert_to_utf8(xml);
-    if (!is_decoded) {
+    const XmlOutcome decoding = co_await convert_to_utf8(xml);
+    if (decoding == XmlOutcome::Undecoded) {
         xml = co_await decode_only_ascii(xml);
     }
     XmlPiece piece;
@@ -156,8 +156,7 @@ Resumable<XmlOutcome> walk_xml(std::string xml, XmlVisitor& visitor) {
         if (!is_well_formed) co_return XmlOutcome::Malformed;
         rest.remove_prefix(size);
     }
-    if (!open.empty()) co_return XmlOutcome::Malformed;
-    co_return is_decoded ? XmlOutcome::Read : XmlOutcome::Undecoded;
+    co_return open.empty() ? decoding : XmlOutcome::Malformed;
 }
 
 } // namespace app

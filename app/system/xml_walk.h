@@ -32,6 +32,7 @@ class XmlVisitor {
 
 enum class XmlOutcome : std::uint8_t {
     Read,
+    Legacy,    // it was read in the legacy encoding that it declares; nothing confirms that the declaration is true
     Undecoded, // its encoding is unsupported or does not fit; it is visited as decode_only_ascii() returns it
     Malformed, // what precedes the error has been visited
     TooLarge,

@@ -143,6 +143,14 @@ class Formats(MarkCommand):
         self.assertIn("book.xlsx: sheet1.xml: has an encoding that",
                       self.mark("a.txt", "--gradebook", "book.xlsx", code=2).stderr)
 
+    def test_a_header_that_a_false_declaration_garbles_gives_no_grade_to_the_name_in_a_copied_hand_in(self):
+        for declared, is_shared in itertools.product(("windows-1252", "gbk"), (False, True)):
+            write({"form.xlsx": encoded_workbook([("姓名", "Answers"), ("王伟", LINE[1])], declared, "gbk", is_shared),
+                   "book.csv": "Student,ID,Section\n王伟,501,A\nStudent 1,502,A\n"})
+            self.assertEqual(self.grades("form.xlsx", "--gradebook", "book.csv", column=3),
+                             ["8.00" if declared == "gbk" else "", ""])
+            os.remove("filled.csv")
+
     def test_a_workbook_in_utf32_is_unreadable_and_not_empty(self):
         for encoding in ("utf-32", "utf-32-le", "utf-32-be"):
             write({"form.xlsx": encoded_workbook([("Name", "Answers"), ("Jörg", LINE[1])], "UTF-32", encoding)})
