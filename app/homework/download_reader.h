@@ -12,8 +12,8 @@ struct Download {
     std::optional<Gradebook> gradebook;                      // only a file that the teacher has chosen can be one
     std::map<std::uint64_t, LegacyTable> legacy_tables = {}; // by their keys
 
-    // Returns nullptr if all that matter are decoded. Until then, rows may lack the accounts by which a gradebook finds
-    // its students.
+    // Returns nullptr if all forms and gradebooks are decoded. Until then, rows may lack the accounts by which a
+    // gradebook finds its students.
     const LegacyTable* find_undecoded_table() const;
 };
 

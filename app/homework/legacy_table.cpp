@@ -36,7 +36,7 @@ Resumable<LegacyTable> legacy_table_of(const DownloadItem& item, const Sheet& sh
         table.key = co_await hash_of_sheet(table.key, sheet);
         co_return table;
     }
-    // The cells of a CSV file change with its encoding, and its key must not.
+    // Hash the bytes and not the cells, so that the key stays the same when the teacher chooses another encoding.
     table.key = co_await hash_of_long_text(table.key, *csv);
     table.previews = co_await preview_encodings(*csv);
     table.bytes = std::move(*csv);

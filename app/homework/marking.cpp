@@ -178,7 +178,7 @@ Resumable<std::set<std::uint64_t>> Marking::tables_replaced_by(const Download& d
     if (received_.legacy_tables.empty()) co_return replaced;
     std::map<std::string, std::string_view> new_responses; // their files, by response_key()
     for (const HandInRow& row : download.rows) {
-        // Without their names, the responses may as well be another student's copies.
+        // An undecoded table replaces no other: it has no names to show that its responses are from the same students.
         const auto table = download.legacy_tables.find(row.legacy_table);
         if (table == download.legacy_tables.end() || table->second.is_decoded)
             new_responses.emplace(response_key(row), row.file);
@@ -368,8 +368,8 @@ void Marking::set_choices(HandInChoices choices) {
     invalidate();
 }
 
-// Flags the rows whose authors could not be read, and notes the tables that no row depends on. The rows must have the
-// accounts of their paths.
+// Flags the rows whose authors could not be read, and sets LegacyTable::is_of_one_student. Call it after
+// assign_accounts(), which clears HandInRow::legacy_table in the rows of a student's own file.
 Resumable<> Marking::flag_unknown_encodings(std::vector<HandInRow>& rows) {
     std::set<std::uint64_t> used_tables;
     for (HandInRow& row : rows) {

@@ -34,7 +34,7 @@ class Marking {
     // Makes the last clear() final.
     void forget_cleared();
     bool can_undo_clear() const { return cleared_.has_value(); }
-    // Returns those whose encoding matters.
+    // Returns the forms and gradebooks that are not valid Unicode. It leaves out the files of single students.
     std::vector<const LegacyTable*> legacy_tables() const;
     const LegacyTable* find_undecoded_table() const { return received_.find_undecoded_table(); }
     // Reads one of these tables again.

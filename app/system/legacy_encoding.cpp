@@ -54,7 +54,7 @@ Resumable<CellsBeyondAscii> cells_beyond_ascii(std::string_view csv) {
 } // namespace
 
 const LegacyEncoding* find_legacy_encoding(std::string_view name) {
-    // Browsers, too, read ISO 8859-1 as windows-1252.
+    // windows-1252 has all printable characters of ISO 8859-1, at the same bytes.
     constexpr auto kOtherNames = std::to_array<std::pair<std::string_view, std::string_view>>(
         {{"shift-jis", "shift_jis"}, {"gb2312", "gbk"}, {"latin1", "windows-1252"}, {"iso-8859-1", "windows-1252"}});
     std::string wanted = file::normalize_name(name);

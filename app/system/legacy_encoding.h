@@ -35,8 +35,8 @@ inline constexpr auto kLegacyEncodings = std::to_array<LegacyEncoding>({
     {"windows-874", 874},
 });
 
-// It also accepts the number of the code page and some other usual names, in any letter case. Returns nullptr if there
-// is no such encoding.
+// Looks an encoding up by its name, a usual alias or the number of its code page, in any letter case. Returns nullptr
+// if there is none.
 const LegacyEncoding* find_legacy_encoding(std::string_view name);
 
 struct EncodingPreview {

@@ -28,11 +28,10 @@ Resumable<std::variant<std::string, InvalidLine>> decode_long_unicode(std::strin
 // See os::from_code_page().
 Resumable<std::optional<std::string>> decode_long_code_page(std::string_view bytes, int code_page);
 
-// It stands for each byte or code unit beyond ASCII in a text that could not be decoded.
+// Unicode's replacement character, which marks what could not be decoded.
 inline constexpr std::string_view kUndecodedByte = "\uFFFD";
 
-// Keeps what is ASCII, and replaces the rest with kUndecodedByte. After the mark of UTF-16, it reads two bytes at a
-// time.
+// Keeps the ASCII characters, and replaces the rest with kUndecodedByte. A byte-order mark selects UTF-16.
 Resumable<std::string> decode_only_ascii(std::string_view bytes);
 
 // Converts valid UTF-16 that has its byte-order mark to UTF-8, and leaves all other bytes as they are.

@@ -63,7 +63,7 @@ Resumable<XmlOutcome> convert_to_utf8(std::string& xml) {
         if (unicode != nullptr) xml = std::move(*unicode);
         co_return unicode != nullptr ? XmlOutcome::Read : XmlOutcome::Undecoded;
     }
-    // Text beyond ASCII is seldom valid UTF-8 by chance, so the declaration is then in doubt.
+    // If the bytes are also valid UTF-8 and mean another text in it, the declaration is probably false.
     std::optional<std::string> text = co_await decode_long_code_page(xml, declared->code_page);
     if (!text || (unicode != nullptr && unicode->size() != text->size())) co_return XmlOutcome::Undecoded;
     xml = std::move(*text);
