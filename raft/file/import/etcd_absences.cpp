@@ -38,7 +38,7 @@ struct ObservedMember {
     Times lines; // when it wrote a line
     Times starts;
     Times campaigns;
-    std::map<Time, raft::Term> terms;        // the term that it logged at each time
+    std::map<Time, raft::Term> terms;        // the term that it was in at each time
     std::map<std::string, Times> lost_peers; // when it reported each one unreachable
     Times reached;                           // when others heard from it
     Times missed;                            // when there is evidence of its absence
@@ -69,7 +69,12 @@ struct ObservedMember {
 class AbsenceFinder {
   public:
     // The order of the passes matters: shutdowns are found from all observed lines, and lost peers are judged by both.
-    explicit AbsenceFinder(const MemberLogs& logs) {
+    AbsenceFinder(const MemberLogs& logs, const std::vector<EarlierLeader>& earlier_leaders) {
+        for (const EarlierLeader& leader : earlier_leaders) {
+            if (leader.is_confirmed) members_[leader.id].terms[leader.since] = leader.term;
+            for (const auto& [id, since] : leader.followers)
+                members_[id].terms[since] = leader.term;
+        }
         for (const auto& [id, lines] : logs.raft_lines) {
             for (const RaftLine& line : lines)
                 observe(line, /*peer_has_no_log=*/!logs.raft_lines.contains(line.line.peer));
@@ -191,9 +196,11 @@ class AbsenceFinder {
                 const bool is_in_older_term = later != member.terms.begin() && std::prev(later)->second < line.term;
                 if (!is_in_older_term) continue;
                 // A member that is only cut off keeps logging its own elections, so it has no long gap.
-                const Time last = *last_at_or_before(member.lines, time + kTolerance);
-                if (first_after(member.lines, last) - last > 3 * kTolerance)
-                    member.missed.insert(std::max(last, campaign_start.value_or(time)));
+                const std::optional<Time> last = last_at_or_before(member.lines, time + kTolerance);
+                if (!last || first_after(member.lines, *last) - *last > 3 * kTolerance) {
+                    member.missed.insert(
+                        std::max(last.value_or(std::prev(later)->first), campaign_start.value_or(time)));
+                }
             }
         }
     }
@@ -205,8 +212,8 @@ class AbsenceFinder {
 
 } // namespace
 
-std::vector<PresenceChange> find_absences(const MemberLogs& logs) {
-    return AbsenceFinder(logs).changes();
+std::vector<PresenceChange> find_absences(const MemberLogs& logs, const std::vector<EarlierLeader>& earlier_leaders) {
+    return AbsenceFinder(logs, earlier_leaders).changes();
 }
 
 } // namespace file::inline abi::detail

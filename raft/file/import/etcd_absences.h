@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "raft/file/import/etcd_earlier_leaders.h"
 #include "raft/file/import/etcd_members.h"
 
 namespace file::inline abi::detail {
@@ -18,6 +19,6 @@ struct PresenceChange {
 };
 
 // The changes of each member are sorted by time. A restart ends an absence without a change of its own.
-std::vector<PresenceChange> find_absences(const MemberLogs& logs);
+std::vector<PresenceChange> find_absences(const MemberLogs& logs, const std::vector<EarlierLeader>& earlier_leaders);
 
 } // namespace file::inline abi::detail

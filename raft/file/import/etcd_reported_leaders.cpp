@@ -18,6 +18,7 @@ bool leaves_leader(const EtcdServerLine& line, const std::string& leader, raft::
 std::vector<ReportedLeaders::Change> ReportedLeaders::observe(const EtcdServerLine& line) {
     using enum EtcdServerLine::Kind;
     std::vector<Change> changes;
+    forget(line.node);
     const auto followed = followed_.find(line.node);
     if (followed != followed_.end() && leaves_leader(line, followed->second.leader, followed->second.term))
         stop_following(line.node, changes);
@@ -32,12 +33,29 @@ std::vector<ReportedLeaders::Change> ReportedLeaders::observe(const EtcdServerLi
 
 void ReportedLeaders::follow(const std::string& member, const std::string& leader, raft::Term term,
                              std::vector<Change>& changes) {
-    if (!without_log_.contains(leader) || term == 0) return;
+    const auto first_term = first_terms_.find(leader);
+    const bool precedes_its_log = first_term != first_terms_.end() && term < first_term->second;
+    if (term == 0 || !(without_log_.contains(leader) || precedes_its_log)) return;
     mentioned_.insert(leader);
     followed_[member] = {leader, term};
     if (shown_[leader] >= term) return;
     shown_[leader] = term;
     changes.push_back({leader, member, term});
+}
+
+void ReportedLeaders::add(const EarlierLeader& leader) {
+    if (leader.is_confirmed) return forget(leader.id);
+    first_terms_[leader.id] = std::max(first_terms_[leader.id], leader.term + 1);
+    mentioned_.insert(leader.id);
+    shown_[leader.id] = leader.term;
+    for (const auto& [follower, since] : leader.followers)
+        followed_[follower] = {leader.id, leader.term};
+}
+
+// From now on, the leader's own log speaks for it.
+void ReportedLeaders::forget(const std::string& leader) {
+    first_terms_.erase(leader);
+    shown_.erase(leader);
 }
 
 void ReportedLeaders::mark_absent(const std::string& member) {

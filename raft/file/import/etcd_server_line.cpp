@@ -19,7 +19,7 @@ constexpr std::size_t kNowhere = std::string_view::npos;
 
 // The messages of raft.go and node.go from version 3.0 on. Placeholders: %n the node, %p its peer, %t its term, %v
 // "Vote" or "PreVote", %i and %l the index and term of the candidate's last entry, %I and %L those of the voter's, %V
-// its vote, %x any id or number, %w a type of message.
+// its vote, %f its former leader, %x any id or number, %w a type of message.
 struct Phrase {
     std::string_view text;
     Kind kind;
@@ -54,7 +54,7 @@ constexpr std::array kPhrases{
     Phrase{"%n stepped down to follower since quorum is not active", Kind::LosesQuorum},
     Phrase{"%n switched to configuration voters=", Kind::UsesMembers},
     Phrase{"raft.node: %n elected leader %p at term %t", Kind::KnowsLeader},
-    Phrase{"raft.node: %n changed leader from %x to %p at term %t", Kind::KnowsLeader},
+    Phrase{"raft.node: %n changed leader from %f to %p at term %t", Kind::KnowsLeader},
     Phrase{"raft.node: %n lost leader %p at term %t", Kind::LosesLeader},
     Phrase{"newRaft %n [peers: [", Kind::Starts},
     Phrase{"tocommit(%i) is out of range [lastIndex(%I)]", Kind::HasLostEntries},
@@ -103,6 +103,7 @@ bool consume_placeholder(std::string_view& text, char placeholder, EtcdServerLin
     switch (placeholder) {
         case 'n': return consume_id(text, line.node);
         case 'p': return consume_id(text, line.peer);
+        case 'f': return consume_id(text, line.former_leader);
         case 't': return consume_number(text, line.term);
         case 'i': return consume_number(text, line.last_log_index);
         case 'l': return consume_number(text, line.last_log_term);
@@ -144,6 +145,7 @@ std::optional<EtcdServerLine> match(std::string_view text, const Phrase& phrase)
         if (!has_voters_and_term) return std::nullopt;
         text.remove_prefix(std::min(text.find("lastindex: "), text.size()));
         if (consume_prefix(text, "lastindex: ")) consume_number(text, line.own_last_index);
+        if (consume_prefix(text, ", lastterm: ")) consume_number(text, line.own_last_term);
     }
     return line;
 }

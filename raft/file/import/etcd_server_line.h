@@ -48,6 +48,7 @@ struct EtcdServerLine {
     std::optional<sim::Time> time;
     std::string node; // ids are hexadecimal
     std::string peer;
+    std::string former_leader; // KnowsLeader: the one that `peer` replaces, if any
     raft::Term term = 0;
     bool is_pre_vote = false;
     raft::Index last_log_index = 0; // of the candidate

@@ -15,6 +15,7 @@
 #include "raft/core/log.h"
 #include "raft/core/rules.h"
 #include "raft/file/import/etcd_absences.h"
+#include "raft/file/import/etcd_earlier_leaders.h"
 #include "raft/file/import/etcd_reported_leaders.h"
 #include "raft/file/text/json_writer.h"
 
@@ -22,6 +23,7 @@ namespace file::inline abi {
 namespace {
 
 using Kind = EtcdServerLine::Kind;
+using detail::EarlierLeader;
 using detail::PresenceChange;
 using raft::Rule;
 
@@ -106,7 +108,27 @@ void discard_guessed_leaders(std::vector<Record>& records) {
     }
 }
 
+// A leader that is shown comes back to life, so an absence that has begun before must be written after it.
+void postpone_absence(const EarlierLeader& leader, std::vector<PresenceChange>& changes) {
+    const auto is_before = [&](const PresenceChange& change) {
+        return change.member == leader.id && change.time < leader.since;
+    };
+    const auto last = std::find_if(changes.rbegin(), changes.rend(), is_before);
+    if (last != changes.rend() && last->kind != PresenceChange::Kind::IsHeardAgain) last->time = leader.since;
+    std::erase_if(changes, is_before);
+    std::ranges::stable_sort(changes, {}, &PresenceChange::time);
+}
+
 // --- Events ---
+
+std::string label_of(const std::string& id, const std::vector<detail::EtcdProcessLine>& lines) {
+    std::string label = id;
+    for (const detail::EtcdProcessLine& line : lines) {
+        if (line.kind == detail::EtcdProcessLine::Kind::PublishesName && line.author == id)
+            label = printable(line.subject, 64);
+    }
+    return label;
+}
 
 Json reason(Rule rule, bool held, const Json& facts = Json::object()) {
     return {{"rule", raft::info(rule).id}, {"held", held}, {"why", facts}};
@@ -150,13 +172,19 @@ class ServerLogConverter {
                 {"unlisted_members", "no line lists the members, so the cluster may have more than are shown"});
         }
         result_.events = one_line(head) + '\n';
+        const std::vector<EarlierLeader> earlier_leaders = find_earlier_leaders(records, logs, earliest);
         start_ = records.front().time;
+        if (!earlier_leaders.empty()) start_ = std::min(start_, earlier_leaders.front().since);
         const auto first_timed =
             std::ranges::find_if(records, [](const Record& record) { return record.line.time.has_value(); });
         if (first_timed != records.end())
             result_.source.clock_start = std::max<sim::Time>(start_ + first_timed->line.zone, 0);
-        add_labels(logs.process_lines);
-        convert_all(records, detail::find_absences(logs));
+        for (const std::string& id : names_)
+            result_.source.labels.push_back(label_of(id, logs.process_lines));
+        std::vector<PresenceChange> changes = detail::find_absences(logs, earlier_leaders);
+        for (const EarlierLeader& leader : earlier_leaders)
+            postpone_absence(leader, changes);
+        convert_all(records, changes, earlier_leaders);
         return std::move(result_);
     }
 
@@ -164,6 +192,7 @@ class ServerLogConverter {
     // What the lines so far say about a member.
     struct Member {
         bool is_follower = true;
+        bool is_earlier_leader = false;             // in the present process
         std::string leader;                         // the last one that it knew
         std::size_t absence = 0;                    // the number of the event that began its present absence; 0: none
         std::optional<EtcdServerLine> announcement; // the line that explains its next change of role
@@ -178,6 +207,7 @@ class ServerLogConverter {
             const EtcdServerLine& line = record.line;
             if (line.kind == Kind::RequestsVote) earlier.insert({line.node, line.peer});
             if (line.kind == Kind::KnowsLeader || line.kind == Kind::LosesLeader) earlier.insert(line.peer);
+            if (!line.former_leader.empty()) earlier.insert(line.former_leader);
             std::vector<std::string> voters = without_omitted(line.voters);
             if (voters.empty()) continue;
             for (const std::string& id : earlier) {
@@ -188,22 +218,47 @@ class ServerLogConverter {
         return {};
     }
 
-    void add_labels(const std::vector<detail::EtcdProcessLine>& lines) {
-        for (const std::string& id : names_) {
-            std::string& label = result_.source.labels.emplace_back(id);
-            for (const detail::EtcdProcessLine& line : lines) {
-                if (line.kind == detail::EtcdProcessLine::Kind::PublishesName && line.author == id)
-                    label = printable(line.subject, 64);
-            }
+    // Returns those that the trace can show, which begins no sooner than `earliest`.
+    std::vector<EarlierLeader> find_earlier_leaders(const std::vector<Record>& records, const detail::MemberLogs& logs,
+                                                    sim::Time earliest) const {
+        std::vector<detail::EtcdProcessLine> process_lines = logs.process_lines;
+        std::erase_if(process_lines, [&](const detail::EtcdProcessLine& line) { return line.time < earliest; });
+        auto leaders = detail::find_earlier_leaders({records.begin(), records.end()}, process_lines);
+        std::erase_if(leaders, [this](const EarlierLeader& leader) {
+            return !names_.contains(leader.id) || (!leader.reporter.empty() && !names_.contains(leader.reporter));
+        });
+        return leaders;
+    }
+
+    void write_earlier_leader(const EarlierLeader& leader) {
+        now_ = leader.since;
+        if (leader.reporter.empty()) {
+            // A reader of the trace takes this line for an election.
+            write({{"node", leader.id}, {"term", leader.term}, {"role", "leader"}});
+            const std::string term = std::to_string(leader.term);
+            result_.add_note(
+                {"earlier_leader", "the leader of term " + term + " was elected before its log begins", {term}});
+        } else {
+            write(
+                {{"event", "is_named_leader"}, {"node", leader.id}, {"peer", leader.reporter}, {"term", leader.term}});
         }
+        members_[leader.id].is_follower = false;
+        members_[leader.id].is_earlier_leader = true;
+        for (const auto& [follower, since] : leader.followers)
+            members_[follower].leader = leader.id;
     }
 
     // Writes the events of the records, with the changes of presence between them.
     // Among the lines of the same time, an absence begins right after its member's last one.
-    void convert_all(const std::vector<Record>& records, const std::vector<PresenceChange>& changes) {
+    void convert_all(const std::vector<Record>& records, const std::vector<PresenceChange>& changes,
+                     const std::vector<EarlierLeader>& earlier_leaders) {
         std::set<std::string> without_log = names_;
-        for (const Record& record : records)
+        std::map<std::string, raft::Term> first_terms;
+        for (const Record& record : records) {
             without_log.erase(record.line.node);
+            if (record.line.term > 0 && names_.contains(record.line.node))
+                first_terms.try_emplace(record.line.node, record.line.term);
+        }
         std::multimap<const Record*, PresenceChange> before; // the key is the record that follows the change
         for (PresenceChange change : changes) {
             // A peer is often reported unreachable before the first line about Raft.
@@ -217,13 +272,24 @@ class ServerLogConverter {
             }
             before.emplace(std::to_address(position), change);
         }
-        detail::ReportedLeaders leaders(without_log);
+        detail::ReportedLeaders leaders(without_log, std::move(first_terms));
+        auto earlier = earlier_leaders.begin();
+        const auto advance_to = [&](sim::Time time) {
+            for (; earlier != earlier_leaders.end() && earlier->since <= time; ++earlier) {
+                write_earlier_leader(*earlier);
+                leaders.add(*earlier);
+            }
+            // A leader at the start gets a moment of its own, or the events that follow would hide it. That moment is
+            // the first microsecond, because no event of a trace is at time 0.
+            const bool begins_with_leader = !earlier_leaders.empty() && earlier_leaders.front().since == start_;
+            now_ = begins_with_leader ? std::max(time, start_ + 2) : time;
+        };
         auto next = before.begin();
         const auto write_changes_before = [&](const Record* record) {
             // In the order of PresenceChange::Kind.
             constexpr std::array kEvents{"kill", "falls_silent", "is_heard_again"};
             for (; next != before.end() && next->first == record; ++next) {
-                now_ = next->second.time;
+                advance_to(next->second.time);
                 const PresenceChange& change = next->second;
                 write({{"event", kEvents.at(static_cast<std::size_t>(change.kind))},
                        {"node", change.member},
@@ -235,10 +301,12 @@ class ServerLogConverter {
         };
         for (const Record& record : records) {
             write_changes_before(&record);
-            now_ = record.time;
+            advance_to(record.time);
             if (!names_.contains(record.line.node)) continue;
-            if (record.restarts) write({{"event", "restart"}, {"node", record.line.node}});
-            convert(record.line, members_[record.line.node]);
+            Member& member = members_[record.line.node];
+            if (record.restarts || (record.line.kind == Kind::Starts && member.is_earlier_leader))
+                write({{"event", "restart"}, {"node", record.line.node}});
+            convert(record.line, member);
             for (const auto& [leader, reporter, term] : leaders.observe(record.line)) {
                 Json report{
                     {"event", term ? "is_named_leader" : "is_lost_as_leader"}, {"node", leader}, {"peer", reporter}};
@@ -264,6 +332,7 @@ class ServerLogConverter {
         std::for_each(records.rbegin(), records.rend(), [&](const Record& record) { add(record.line.node); });
         std::for_each(records.rbegin(), records.rend(), [&](const Record& record) {
             add(record.line.peer);
+            add(record.line.former_leader);
             if (record.line.kind == Kind::RefusesVote && record.line.vote != "0") add(record.line.vote);
             for (const auto* list : {&record.line.voters, &record.line.old_voters, &record.line.learners})
                 std::ranges::for_each(*list, add);

@@ -202,6 +202,25 @@ void check_notes(Moment& moment) {
     check_import(moment, std::get<file::ImportedRun>(imported).scenario, log.notes);
 }
 
+// The log begins when its member already leads.
+ComposedLog server_log_of_leader(sim::Random& random) {
+    const std::string term = std::to_string(random.between(2, 30));
+    return {"raft2024/01/02 10:00:00 INFO: a1 [term " + term + "] starts to transfer leadership to b2\n",
+            {{"unlisted_members", {}}, {"earlier_leader", {term}}}};
+}
+
+void check_server_log(Moment& moment, const ComposedLog& log) {
+    const auto imported = file::import_files(std::vector{file::TraceFile{"run.log", log.text}}, std::nullopt);
+    ASSERT_TRUE(std::holds_alternative<file::ImportedRun>(imported)) << log.text;
+    check_import(moment, std::get<file::ImportedRun>(imported).scenario, log.notes);
+}
+
+void check_server_notes(Moment& moment) {
+    if (moment.seed() % 5 != 0) return;
+    sim::Random random(moment.seed());
+    check_server_log(moment, server_log_of_leader(random));
+}
+
 // A leads a random term and has some entries of the term before. Then it makes one mistake, which the key describes.
 void check_findings(Moment& moment) {
     sim::Random random(moment.seed());
@@ -268,6 +287,7 @@ const Registration kTraceNotes([](Registry& registry) {
                context.detail<Import>().judges_at_most({check::Property::ElectionSafety});
     });
     registry.source("notes of an import", check_notes);
+    registry.source("notes on server logs", check_server_notes);
 
     registry.statements({"trace.commits_old_entry", "trace.removed_committed", "trace.restarted_in_earlier_term"},
                         is_true_note);
