@@ -15,6 +15,7 @@
 #include "raft/core/log.h"
 #include "raft/core/rules.h"
 #include "raft/file/import/etcd_absences.h"
+#include "raft/file/import/etcd_clocks.h"
 #include "raft/file/import/etcd_earlier_leaders.h"
 #include "raft/file/import/etcd_reported_leaders.h"
 #include "raft/file/text/json_writer.h"
@@ -172,7 +173,9 @@ class ServerLogConverter {
                 {"unlisted_members", "no line lists the members, so the cluster may have more than are shown"});
         }
         result_.events = one_line(head) + '\n';
-        const std::vector<EarlierLeader> earlier_leaders = find_earlier_leaders(records, logs, earliest);
+        const auto clocks = detail::find_clock_difference(logs);
+        std::vector<EarlierLeader> earlier_leaders;
+        if (!clocks) earlier_leaders = find_earlier_leaders(records, logs, earliest);
         start_ = records.front().time;
         if (!earlier_leaders.empty()) start_ = std::min(start_, earlier_leaders.front().since);
         const auto first_timed =
@@ -184,6 +187,12 @@ class ServerLogConverter {
         std::vector<PresenceChange> changes = detail::find_absences(logs, earlier_leaders);
         for (const EarlierLeader& leader : earlier_leaders)
             postpone_absence(leader, changes);
+        if (clocks) {
+            doubt_order(*clocks, logs.process_lines);
+            // A silence is found by comparing the times of different logs.
+            std::erase_if(changes,
+                          [](const PresenceChange& change) { return change.kind != PresenceChange::Kind::Stops; });
+        }
         convert_all(records, changes, earlier_leaders);
         return std::move(result_);
     }
@@ -216,6 +225,21 @@ class ServerLogConverter {
             return without_omitted(voters);
         }
         return {};
+    }
+
+    // Of the properties that server logs can show, only those about leaders need the logs of several members.
+    void doubt_order(const detail::ClockDifference& clocks, const std::vector<detail::EtcdProcessLine>& lines) {
+        result_.source.doubts_leaders = true;
+        const std::string members = label_of(clocks.behind, lines) + ", " + label_of(clocks.ahead, lines);
+        const std::string amount = detail::hours_and_minutes(clocks.amount);
+        result_.add_note(
+            {"clocks_differ",
+             "the clocks of two logs (" + members + ") differ by about " + amount +
+                 ", so events are out of order and nothing is judged across the logs; check their time zones",
+             {members, amount}});
+        // The most important note comes first.
+        std::rotate(result_.notes.begin(), result_.notes.end() - 1, result_.notes.end());
+        std::rotate(result_.source.notes.begin(), result_.source.notes.end() - 1, result_.source.notes.end());
     }
 
     // Returns those that the trace can show, which begins no sooner than `earliest`.

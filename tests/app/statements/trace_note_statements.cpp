@@ -209,6 +209,15 @@ ComposedLog server_log_of_leader(sim::Random& random) {
             {{"unlisted_members", {}}, {"earlier_leader", {term}}}};
 }
 
+// The voter's clock is some hours behind the candidate's.
+ComposedLog server_logs_in_two_zones(sim::Random& random) {
+    const auto hours = random.between(1, 9);
+    return {fmt::format("raft2024/01/02 1{}:00:00 INFO: a1 became leader at term 2\n"
+                        "raft2024/01/02 10:00:00 INFO: raft.node: b2 elected leader a1 at term 2\n",
+                        hours),
+            {{"unlisted_members", {}}, {"clocks_differ", {"b2, a1", fmt::format("{} h", hours)}}}};
+}
+
 void check_server_log(Moment& moment, const ComposedLog& log) {
     const auto imported = file::import_files(std::vector{file::TraceFile{"run.log", log.text}}, std::nullopt);
     ASSERT_TRUE(std::holds_alternative<file::ImportedRun>(imported)) << log.text;
@@ -219,6 +228,7 @@ void check_server_notes(Moment& moment) {
     if (moment.seed() % 5 != 0) return;
     sim::Random random(moment.seed());
     check_server_log(moment, server_log_of_leader(random));
+    check_server_log(moment, server_logs_in_two_zones(random));
 }
 
 // A leads a random term and has some entries of the term before. Then it makes one mistake, which the key describes.
