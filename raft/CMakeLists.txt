@@ -3,6 +3,7 @@ foreach(folder core step_check sim check history why file lesson lab explore pra
   file(GLOB_RECURSE ${folder} CONFIGURE_DEPENDS ${folder}/*.cpp)
 endforeach()
 file(GLOB file_text RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS file/text/*.cpp)
+file(GLOB trace_reader RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS file/import/trace_*.cpp)
 
 raftarium_library(raft_core SOURCES ${core} LINKS utfcpp)
 raftarium_library(raft_step_check SOURCES ${step_check} LINKS raft_core)
@@ -11,7 +12,8 @@ raftarium_library(raft_check SOURCES ${check} LINKS raft_sim)
 raftarium_library(raft_history SOURCES ${history} LINKS raft_check)
 raftarium_library(raft_why SOURCES ${why} LINKS raft_history)
 raftarium_library(raft_file SOURCES ${file} LINKS raft_sim nlohmann_json::nlohmann_json
-  FAST ${file_text} file/scenario/fingerprint.cpp) # each autosave hashes all logs
+  FAST ${file_text} ${trace_reader} file/import/inferred_events.cpp
+       file/scenario/fingerprint.cpp) # each autosave hashes all logs
 raftarium_library(raft_lesson SOURCES ${lesson} LINKS raft_file raft_why
   FAST lesson/lesson_json.cpp lesson/task_json.cpp lesson/field_readers.cpp lesson/texts.cpp) # each start reads the challenges
 raftarium_library(raft_lab SOURCES ${lab} LINKS raft_lesson)

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -14,17 +15,17 @@
 #include "app/play/files/open_document.h"
 #include "app/system/os/system.h"
 #include "raft/core/join.h"
+#include "raft/file/import/trace_keys.h"
 #include "raft/file/text/typed_text.h"
 #include "raft/raftarium/checked_run.h"
 #include "raft/sim/capabilities.h"
-#include "raft/sim/trace_source.h"
 
 namespace app {
 namespace {
 
 struct CheckOptions {
     std::vector<std::string> files;
-    std::string required = "election_safety";
+    std::optional<std::string> required;
     std::uint64_t max_events = kMaxCheckedEvents; // for each file
     ScheduleOptions random;                       // applies if there are no files
 };
@@ -50,26 +51,18 @@ std::string plain_verdict(const raftarium::Verdict& verdict, const raftarium::Ch
     return "There is too little data to judge " + name + '.';
 }
 
-// Says what a trace needs so that Election Safety can be judged.
-std::string advice_on_election_safety(const sim::TraceSource& source) {
-    const bool ignores_roles = std::ranges::any_of(source.notes, [](const sim::TraceSource::Note& note) {
-        return note.id == "misspelt_key" && std::ranges::count(note.values, "role") > 0;
-    });
-    if (ignores_roles) return "the ignored key may hide a second leader; write \"role\" instead";
-    return "nothing was found to be wrong, but election_safety can be judged only from a leader's role and the "
-           "lines of two nodes; --require none accepts less";
-}
-
 int check_files(const CheckOptions& options) {
-    const raftarium::Properties required = required_properties(options.required);
+    const auto required = options.required ? std::optional(required_properties(*options.required)) : std::nullopt;
     const bool is_terminal = os::is_terminal(os::Stream::Output);
 
     // Read all files first, so that a bad one is reported before any run is played.
     std::vector<file::Scenario> scenarios;
     for (const std::string& path : options.files) {
         show_reading(path);
-        auto loaded = load_scenario(path, MisspeltKeys::Refuse);
+        auto loaded = load_scenario(path);
         if (const auto* problem = std::get_if<file::Problem>(&loaded)) return report_bad_input(path, *problem);
+        if (const auto problem = file::find_misspelt_key(std::get<file::Scenario>(loaded).config))
+            return report_bad_input(path, *problem);
         if (!is_terminal) report_notes(path, std::get<file::Scenario>(loaded).config);
         scenarios.push_back(std::move(std::get<file::Scenario>(loaded)));
     }
@@ -94,10 +87,13 @@ int check_files(const CheckOptions& options) {
         } else {
             text += fmt::format("{}: {}\n", name, verdict.text);
         }
+        report_warnings(options.files[i], verdict.warnings);
         if (verdict.passed()) continue;
         code = kExitCheckFailed;
-        if (!failure_of(run) && options.required == CheckOptions().required) {
-            const std::string advice = advice_on_election_safety(*sim::Capabilities(run.world).source());
+        // If a converter doubts its log, its own note says why, and a weaker check is no remedy.
+        if (!failure_of(run) && !required && !sim::Capabilities(run.world).source()->doubts_leaders) {
+            const std::string advice =
+                "nothing was found to be wrong, but too little was judged; --require none accepts less";
             report_notes(options.files[i], std::span(&advice, 1));
         }
     }
@@ -128,9 +124,10 @@ void add_check(Subcommand& program) {
                    options.random.out);
     add_force_option(command, options.random.force);
     command.parser()
-        .add_option("--require", options.required,
-                    "A trace passes only if these properties could be judged: ids with commas between them, or none "
-                    "(default: election_safety)")
+        .add_option(
+            "--require", options.required,
+            "A trace passes only if these properties could be judged: ids with commas between them, or none "
+            "(default: election_safety, and leader_completeness and state_machine_safety once it reports entries)")
         ->type_name("IDS");
     add_max_events_option(command, options.max_events);
     command.set_handler([&](const MediaBackend&) {

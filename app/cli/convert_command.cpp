@@ -13,7 +13,6 @@
 #include "raft/file/import/foreign_log.h"
 #include "raft/file/import/trace_files.h"
 #include "raft/file/import/trace_json.h"
-#include "raft/file/text/splitter.h"
 
 namespace app {
 namespace {
@@ -31,16 +30,12 @@ file::ForeignLog as_log_format(const Argument& argument) {
     return static_cast<file::ForeignLog>(found - file::kForeignLogNames.begin());
 }
 
-bool begins_like_trace(std::string_view bytes) {
-    return file::starts_trace(file::first_event(bytes));
-}
-
 // Reads only a regular file, because a pipe cannot be read a second time.
 bool is_trace_file(const std::string& path) {
     if (path == "-" || os::status_of(path).value_or(os::FileStatus{}).kind != os::FileStatus::Kind::Regular)
         return false;
     const auto text = read_text_file(path);
-    return std::holds_alternative<std::string>(text) && begins_like_trace(std::get<std::string>(text));
+    return std::holds_alternative<std::string>(text) && file::starts_trace(std::get<std::string>(text));
 }
 
 void guard_output(const ConvertOptions& options, const OutputFormat& format) {
@@ -51,7 +46,7 @@ void guard_output(const ConvertOptions& options, const OutputFormat& format) {
 }
 
 int convert_log(const ConvertOptions& options) {
-    guard_output(options, {"a trace", begins_like_trace});
+    guard_output(options, {"a trace", file::starts_trace});
     show_reading(options.files.front());
     const auto imported = import_paths(options.files, options.from);
     if (const auto* failure = std::get_if<file::TraceFileProblem>(&imported))

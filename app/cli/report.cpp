@@ -85,6 +85,11 @@ void report_notes(std::string_view file, std::span<const std::string> notes) {
         write_error_line(fmt::format("raftarium: {}: note: {}\n", shortened(file), shortened(note)));
 }
 
+void report_warnings(std::string_view file, std::span<const std::string> warnings) {
+    for (const std::string& warning : warnings)
+        write_error_line(fmt::format("raftarium: {}: warning: {}\n", shortened(file), warning));
+}
+
 int report_bad_usage(std::string_view subject, std::string_view error) {
     write_error_line(fmt::format("raftarium: {}: {}, see raftarium --help\n", shortened(subject), shortened(error)));
     return kExitBadInput;

@@ -23,6 +23,7 @@ inline int report_bad_input(std::string_view file, const file::Problem& problem)
 
 // Writes "raftarium: FILE: note: …" for each note.
 void report_notes(std::string_view file, std::span<const std::string> notes);
+void report_warnings(std::string_view file, std::span<const std::string> warnings);
 // Writes the notes that a converter has left in an imported trace, if the configuration has one.
 void report_notes(std::string_view file, const sim::Config& config);
 

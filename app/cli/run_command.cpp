@@ -66,6 +66,16 @@ std::variant<std::optional<Output>, int> open_output(const std::optional<std::st
 
 std::string state_json_of(const CheckedRun& checked_run) {
     std::vector<file::ReportedViolation> violations;
+    for (const check::StepFinding& finding : checked_run.verdict.steps.wrong_steps) {
+        violations.push_back(
+            {.property = std::string(finding.info().has_rule() ? check::kWrongStep : check::id_of(finding)),
+             .at = finding.at,
+             .event = finding.event,
+             .node = finding.step.node,
+             .other = finding.step.peer,
+             .term = finding.step.term,
+             .index = finding.step.index});
+    }
     for (const check::Violation& violation : checked_run.verdict.violations) {
         violations.push_back({.property = std::string(check::id_of(violation)),
                               .at = violation.at,
@@ -75,6 +85,7 @@ std::string state_json_of(const CheckedRun& checked_run) {
                               .term = violation.term,
                               .index = violation.index});
     }
+    std::ranges::stable_sort(violations, {}, &file::ReportedViolation::at);
     return file::write_state(checked_run.world, violations);
 }
 
@@ -106,7 +117,8 @@ std::string summary_of(const CheckedRun& checked_run, const file::Scenario& scen
     text += file::write_milliseconds(world.now) + " ms";
     if (sim::Capabilities(world).knows_timing()) text += fmt::format(", seed {}", scenario.config.seed);
     text += fmt::format(", {}\n", raft::pluralize(world.events, "event"));
-    const sim::NodeNames names = raftarium::names_in_reports(world);
+    // The table of a trace keeps its letters, and gives each name beside it.
+    const sim::NodeNames names = sim::Capabilities(world).can_simulate() ? world.config.names : sim::NodeNames();
     std::size_t width = 0;
     for (const sim::Server& server : world.servers)
         width = std::max(width, names.of(server.node.id).size());
@@ -117,7 +129,7 @@ std::string summary_of(const CheckedRun& checked_run, const file::Scenario& scen
         text += '\n';
     }
     if (checked_run.differs_at) text += raftarium::describe_difference(*checked_run.differs_at) + '\n';
-    return text + raftarium::describe(checked_run.verdict, names) + '\n';
+    return text + raftarium::describe(checked_run.verdict, world.config) + '\n';
 }
 
 // Flushes all files to disk before any of them is moved to its final name.
@@ -178,7 +190,7 @@ int play(const RunOptions& options, const file::Scenario& scenario, sim::Time un
     if (const auto code = commit_outputs(outputs)) return *code;
 
     const check::Verdict& verdict = checked_run.verdict;
-    const bool has_failed = !verdict.violations.empty() || verdict.wrong_answer || checked_run.differs_at;
+    const bool has_failed = !verdict.violations.empty() || verdict.is_broken() || checked_run.differs_at;
     const int code = has_failed ? kExitCheckFailed : kExitSuccess;
     const bool writes_to_stdout =
         std::ranges::any_of(outputs, [](const Output* output) { return os::is_standard_output(output->path); });

@@ -4,6 +4,7 @@
 
 #include "app/framework/text/short_text.h"
 #include "app/play/text/safety_text.h"
+#include "app/play/text/wrong_step_text.h"
 
 namespace app {
 namespace {
@@ -53,9 +54,15 @@ void add_text(std::string& text, const AnswerText& answer) {
     add_lines(text, answer.outcome);
 }
 
-// Returns the violations and the wrong answer that have occurred by the session's current time.
+// Returns the wrong steps, the violations and the wrong answer that have occurred by the session's current time.
 std::vector<WhyReport::ViolationText> violations_so_far(const Session& session, const Catalog& catalog) {
     std::vector<WhyReport::ViolationText> texts;
+    for (const check::StepFinding& finding : session.history().wrong_steps()) {
+        if (finding.at > session.now()) continue;
+        std::string description = sentence_of(finding, catalog);
+        if (finding.info().has_rule()) append_sentence(description, broken_rule_text(finding, catalog), catalog);
+        texts.push_back({.at = finding.at, .name = name_of(finding, catalog), .description = std::move(description)});
+    }
     for (const check::Violation* violation : session.history().first_violations()) {
         if (violation->at > session.now()) continue;
         std::string description;
@@ -75,6 +82,7 @@ std::vector<WhyReport::ViolationText> violations_so_far(const Session& session, 
                          .name = name_of(*wrong, catalog),
                          .description = facts.first.empty() ? facts.second : facts.first + " · " + facts.second});
     }
+    std::ranges::stable_sort(texts, {}, &WhyReport::ViolationText::at);
     return texts;
 }
 

@@ -259,7 +259,8 @@ class Node:  #: node
 # ----- The world around the nodes. Times are in milliseconds. -----
 
 NAMES = ["A", "B", "C", "D", "E"]
-DURATION = 10_000
+DURATION = 10_000  # of the faults
+CALM = 3_500  # after them, so that the trace shows whether the cluster recovers
 ELECTION_TIMEOUT = (150, 300)
 HEARTBEAT_INTERVAL = 50
 LATENCY = (5, 20)
@@ -294,6 +295,7 @@ class Server:
 
     def apply(self, command: str) -> None:
         """A real server would run the command now, and answer its client."""
+        self.report()  # a bug may replace the entry before the step ends
 
     def reset_election_timer(self) -> None:
         self.timer += 1
@@ -367,9 +369,11 @@ class Cluster:
             self.later((0, HEARTBEAT_INTERVAL), server.tick)
         self.later((300, 400), self.submit)
         self.later((500, 700), self.disturb)
-        while self.now < DURATION:
+        self.later((DURATION, DURATION), self.repair)
+        while self.now < DURATION + CALM:
             self.now, _, action = heapq.heappop(self.agenda)
             action()
+        self.write(event="end")
 
     def later(self, delay: tuple[int, int], action: Callable[[], None]) -> None:
         self.actions += 1
@@ -415,6 +419,8 @@ class Cluster:
         self.later((50, 300), self.submit)
 
     def disturb(self) -> None:
+        if self.now >= DURATION:
+            return
         server = self.pick_server()
         if self.random.random() < 0.5:
             if server.is_up:
@@ -429,8 +435,15 @@ class Cluster:
         self.later((50, 500), self.disturb)
 
     def restart(self, server: Server) -> None:
-        self.write(event="restart", node=server.name)
-        server.start()
+        if not server.is_up:
+            self.write(event="restart", node=server.name)
+            server.start()
+
+    def repair(self) -> None:
+        self.cut_off = []
+        self.write(event="heal")
+        for server in self.servers.values():
+            self.restart(server)
 
 
 def entries_for_trace(entries: list[Entry]) -> list[object]:

@@ -5,6 +5,7 @@
 // out. Input is UTF-8, or UTF-16 with a byte-order mark, and output is UTF-8. docs/library.md is the manual.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -20,10 +21,14 @@ namespace raftarium {
 using Properties = std::vector<std::string>;
 
 struct Violation {
-    std::string property; // or "not_linearizable", for a wrong answer to a client
-    double at_ms = 0;     // since the start of the run
-    std::string node;     // its name in the trace, or else its letter; empty for a wrong answer
-    std::string text;     // "election_safety at 812.5 ms (event 412, node B)"
+    // Or "wrong_step", "no_progress" at a trace's event "end", or "not_linearizable" for a wrong answer to a client.
+    std::string property;
+    double at_ms = 0;      // since the start of the run
+    std::string node;      // its name in the trace, or else its letter; empty if no single node is at fault
+    std::string text;      // "election_safety at 812.5 ms (line 412, node B): it leads term 3, as does A"
+    std::string rule = {}; // for a wrong step in a trace: the id of the rule that it breaks
+    std::string file = {}; // if the trace has several files: the name of the one with the line, without its folders
+    std::size_t line = 0;  // from 1; 0 for a scenario, and for a log that had to be converted
 };
 
 struct Verdict {
@@ -37,16 +42,19 @@ struct Verdict {
     Outcome outcome = Outcome::BadInput;
     // One line with the sentence of `raftarium check`. For bad input: the place, and what was expected there.
     std::string text;
-    std::vector<Violation> violations; // in order of time; only the first ones of each property
-    Properties unjudged;               // the trace reports too little for these
-    std::vector<std::string> notes;    // what the converter of a log has left out or guessed
+    std::vector<Violation> violations;      // in order of time; only the first ones of each property and rule
+    Properties unjudged;                    // the trace reports too little for these
+    std::vector<std::string> notes;         // what the reader has left out or guessed
+    std::vector<std::string> warnings = {}; // what a correct program may do too, such as waiting for long
 
     [[nodiscard]] bool passed() const { return outcome == Outcome::Held; }
 };
 
 // Judges a trace (docs/events.md), or a log of etcd, TLC or the MIT labs. Unknown keys are ignored, unless they look
-// like typing errors. Name the properties in `required` that your trace should suffice for.
-[[nodiscard]] Verdict judge_trace(std::string_view text, const Properties& required = {"election_safety"});
+// like typing errors. It passes only if "election_safety" could be judged and, once it reports entries, also
+// "leader_completeness" and "state_machine_safety". `required` replaces that list.
+[[nodiscard]] Verdict judge_trace(std::string_view text);
+[[nodiscard]] Verdict judge_trace(std::string_view text, const Properties& required);
 
 struct TraceFile {
     std::string name; // for error messages
@@ -54,8 +62,8 @@ struct TraceFile {
 };
 
 // The same for one run in several files, such as one for each process. They are merged by time.
-[[nodiscard]] Verdict judge_trace_files(const std::vector<TraceFile>& files,
-                                        const Properties& required = {"election_safety"});
+[[nodiscard]] Verdict judge_trace_files(const std::vector<TraceFile>& files);
+[[nodiscard]] Verdict judge_trace_files(const std::vector<TraceFile>& files, const Properties& required);
 
 // --- Playing a scenario ---
 

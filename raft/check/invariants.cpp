@@ -81,6 +81,7 @@ Monitor::Monitor(const sim::World& world)
         if (const auto property = static_cast<Property>(i); !can_judge(property, world.config))
             unjudged_.push_back(property);
     }
+    if (world.config.imported) steps_ = std::make_shared<const StepFindings>(judge_steps(world.config));
     assume_correct(context);
     for (const sim::Server& server : world.servers)
         check_node(context, server.node.id);
@@ -204,7 +205,7 @@ void Monitor::handle_crash(const sim::Server& server) {
     NodeState& previous = states_[server.node.id];
     previous.role = Role::Follower;
     const raft::Disk& disk = server.disk;
-    previous.commit_index = previous.last_applied = disk.snapshot.last_index();
+    previous.commit_index = previous.highest_commit = previous.last_applied = disk.snapshot.last_index();
     const bool sent_more = previous.sent_term > disk.current_term ||
                            (previous.sent_term == disk.current_term && previous.sent_vote != raft::kNobody);
     previous.term = sent_more ? previous.sent_term : disk.current_term;
@@ -236,6 +237,7 @@ bool Monitor::check_node(const Context& context, NodeId id) {
     previous.term = node.current_term;
     previous.voted_for = node.voted_for;
     previous.commit_index = node.commit_index;
+    previous.highest_commit = std::max(previous.highest_commit, node.commit_index);
     previous.last_applied = node.last_applied;
     return true;
 }
@@ -245,14 +247,19 @@ bool Monitor::check_node(const Context& context, NodeId id) {
 void Monitor::check_order(const Context& context, const Node& node, const NodeState& previous) {
     const sim::Capabilities run(context.world);
     const auto knows = [&](sim::Detail detail) { return run.knows(detail, node.id); };
+    // Rule 5 of AppendEntries, taken literally, can lower a follower's commit index. The judge of steps warns of it.
+    const bool may_lower_commit =
+        !run.trusts_nodes() && (node.role == Role::Follower || previous.role == Role::Follower);
+    const Index committed =
+        run.trusts_nodes() ? node.commit_index : std::max(node.commit_index, previous.highest_commit);
     std::optional<Disorder> disorder;
-    if (node.commit_index < previous.commit_index && knows(sim::Detail::Commit)) {
+    if (node.commit_index < previous.commit_index && knows(sim::Detail::Commit) && !may_lower_commit) {
         disorder = Disorder::CommitDecreased;
     } else if (node.commit_index > node.log.last_index() && is_log_up_to_date(context.world, node.id)) {
         disorder = Disorder::CommitBeyondLog;
     } else if (node.last_applied < previous.last_applied && knows(sim::Detail::Applied)) {
         disorder = Disorder::AppliedDecreased;
-    } else if (node.last_applied > node.commit_index && knows(sim::Detail::Applied) && knows(sim::Detail::Commit)) {
+    } else if (node.last_applied > committed && knows(sim::Detail::Applied) && knows(sim::Detail::Commit)) {
         disorder = Disorder::AppliedBeyondCommit;
     }
     if (!disorder) return;
@@ -413,11 +420,12 @@ void Monitor::check_majority(const Context& context, NodeId id) {
     if (is_quorum(holders(missing))) return;
     if (has_reached_report_limit(Property::StoredByMajority)) return;
     if (may_be_stored_unreported(context.world, missing, committed_.at(missing), holders(missing),
-                                 std::bind_front(&Monitor::is_quorum, this)))
+                                 std::bind_front(&Monitor::is_quorum, this), context.at + sim::kMaxClockSkew))
         return;
-    // The report names the first entry that no majority stores.
-    while (!is_quorum(holders(missing - 1)))
-        --missing;
+    // The report names the first entry that no majority stores. It follows the end of what some disk has.
+    for (const Index count : stored) {
+        if (count < missing && !is_quorum(holders(count + 1))) missing = count + 1;
+    }
     report(context, {.property = Property::StoredByMajority,
                      .node = id,
                      .other = committed_.first_commit(missing).node,

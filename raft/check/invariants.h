@@ -5,9 +5,11 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <memory>
 #include <vector>
 
 #include "raft/check/property.h"
+#include "raft/check/trace_steps.h"
 #include "raft/core/events.h"
 #include "raft/core/foreign_command.h"
 #include "raft/core/log.h"
@@ -138,6 +140,9 @@ class Monitor {
     // one of each property.
     const std::vector<Violation>& suspicions() const { return suspicions_; }
 
+    // The wrong steps of an imported trace, at all times. They are known from the start.
+    const StepFindings& steps() const;
+
     static constexpr int kMaxViolationsPerProperty = 20;
 
   private:
@@ -149,6 +154,7 @@ class Monitor {
         raft::ConfigurationAt configuration; // the newest in its log, whatever the node itself believes
         raft::Term term = 0;
         raft::Index commit_index = 0;
+        raft::Index highest_commit = 0; // since its start; in a trace, a follower may lower its commit index
         raft::Index last_applied = 0;
         raft::Index committed_prefix = 0;      // number of entries of its log known to equal the committed ones
         raft::Index disk_committed_prefix = 0; // the same for the log on its disk
@@ -218,6 +224,7 @@ class Monitor {
     std::vector<Violation> violations_;
     std::vector<Violation> suspicions_;
     std::vector<Property> unjudged_;
+    std::shared_ptr<const StepFindings> steps_; // null in a simulated run
 
     // One step of a node may emit several events. These indexes into `violations_` are the violations of the current
     // step whose exact event is not known yet.

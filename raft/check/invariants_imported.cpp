@@ -9,6 +9,11 @@
 
 namespace check::inline abi {
 
+const StepFindings& Monitor::steps() const {
+    static const StepFindings kNone;
+    return steps_ ? *steps_ : kNone;
+}
+
 void Monitor::check_reported_event(const sim::World& world, const sim::TraceEvent& event) {
     const auto* acted = std::get_if<sim::NodeActed>(&event.payload);
     if (acted == nullptr) return;

@@ -150,44 +150,54 @@ Evidence weigh_commit_beyond_log(const Violation& violation, const sim::World& w
 
 } // namespace
 
-bool can_judge(Property property, const sim::Config& config) {
-    if (!config.imported) return true;
-    if (is_excluded(property, *config.imported)) return false;
+std::optional<MissingData> missing_data(Property property, const sim::Config& config) {
+    using enum MissingData;
+    if (!config.imported) return std::nullopt;
+    const sim::ImportedTrace& trace = *config.imported;
+    if (is_excluded(property, trace)) return Trust;
     const sim::Capabilities run(config);
+    const int enough_to_compare = std::min<int>(2, config.options.nodes);
     raft::NodeSet with_term; // term 0 means that the term is not reported
     bool has_leader = false;
-    for (const raft::Node& state : config.imported->states) {
+    for (const raft::Node& state : trace.states) {
         if (state.current_term > 0 && run.knows_state(state.id)) with_term.insert(state.id);
         has_leader = has_leader || (state.current_term > 0 && state.role == raft::Role::Leader);
+        if (has_leader && with_term.size() >= enough_to_compare) break;
     }
     int logs = 0;
     for (NodeId node = 0; node < config.options.nodes; ++node)
         logs += run.knows_log(node) ? 1 : 0;
-    const int enough_to_compare = std::min<int>(2, config.options.nodes);
-    const sim::ImportedTrace& trace = *config.imported;
+
+    using Need = std::pair<MissingData, bool>; // and whether the trace has it
+    const auto first_missing = [](std::initializer_list<Need> needs) -> std::optional<MissingData> {
+        const auto* missing = std::ranges::find(needs, false, &Need::second);
+        return missing == needs.end() ? std::nullopt : std::optional(missing->first);
+    };
+    const Need leader{Leader, has_leader};
+    const Need term{Terms, !with_term.empty()};
+    const Need two_logs{Logs, logs >= enough_to_compare};
     // The lengths of logs do not show whether their entries agree.
-    const bool knows_entries = trace.has_entry_terms || trace.highest_reported_index == 0;
-    const bool compares_logs = logs >= enough_to_compare && knows_entries;
-    const bool compares_commands = compares_logs && !trace.has_unread_commands;
-    const bool commits = run.knows(sim::Detail::Commit);
-    const bool votes = run.knows(sim::Detail::VotedFor);
+    const Need entries{EntryTerms, trace.has_entry_terms || trace.highest_reported_index == 0};
+    const Need commands{Commands, trace.unread_keys.commands.empty()};
+    const Need commits{Commit, run.knows(sim::Detail::Commit)};
     switch (property) {
-        case Property::ElectionSafety:
-            return has_leader && !trace.has_unread_leader && with_term.size() >= enough_to_compare;
-        case Property::LeaderAppendOnly: return has_leader && logs > 0;
-        case Property::LogMatching: return compares_commands;
-        case Property::LeaderCompleteness: return has_leader && commits && compares_logs;
-        case Property::StateMachineSafety: return commits && compares_commands;
-        case Property::OneVotePerTerm: return votes && !with_term.empty();
-        case Property::TermsOnlyGrow: return !with_term.empty();
-        case Property::ElectedByMajority: return has_leader && trace.confirms_all_elections;
-        case Property::StoredByMajority:
+        case Property::ElectionSafety: return first_missing({leader, {Terms, with_term.size() >= enough_to_compare}});
+        case Property::LeaderAppendOnly: return first_missing({leader, {Logs, logs > 0}});
+        case Property::LogMatching: return first_missing({two_logs, entries, commands});
+        case Property::LeaderCompleteness: return first_missing({leader, two_logs, commits, entries});
+        case Property::StateMachineSafety: return first_missing({two_logs, commits, entries, commands});
+        case Property::OneVotePerTerm: return first_missing({{Votes, run.knows(sim::Detail::VotedFor)}, term});
+        case Property::TermsOnlyGrow: return first_missing({term});
+        case Property::ElectedByMajority: return first_missing({leader, {Votes, trace.confirms_all_elections}});
+        case Property::StoredByMajority: {
             // An unknown log may store any entry, so the unknown logs alone must not be a majority.
-            return commits && knows_entries && logs > config.options.nodes - raft::majority_of(config.options.nodes);
-        case Property::StoredBeforeSent: return false; // no trace reports disks
-        case Property::NodeInOrder: return commits;
+            const int minority = config.options.nodes - raft::majority_of(config.options.nodes);
+            return first_missing({{Logs, logs > minority}, commits, entries});
+        }
+        case Property::StoredBeforeSent: return Disks; // no trace reports them
+        case Property::NodeInOrder: return first_missing({commits});
     }
-    return false;
+    return Trust;
 }
 
 bool is_log_up_to_date(const sim::World& world, NodeId node) {
@@ -199,7 +209,8 @@ bool is_log_up_to_date(const sim::World& world, NodeId node) {
 }
 
 bool may_be_stored_unreported(const sim::World& world, raft::Index index, const raft::Entry& entry,
-                              raft::NodeSet holders, const std::function<bool(raft::NodeSet)>& is_quorum) {
+                              raft::NodeSet holders, const std::function<bool(raft::NodeSet)>& is_quorum,
+                              sim::Time until) {
     if (!world.config.imported) return false;
     const sim::ImportedTrace& trace = *world.config.imported;
     raft::NodeSet without_entry;
@@ -211,13 +222,13 @@ bool may_be_stored_unreported(const sim::World& world, raft::Index index, const 
         const auto has_acknowledgment = [&](const sim::Server& leader) {
             return leader.node.match_index[node] >= index;
         };
-        if (!sim::Capabilities(world).knows_log(node) || std::ranges::any_of(world.servers, has_acknowledgment)) {
-            holders.insert(node);
-        }
+        const sim::Time first_log = trace.log_known_from.at(node);
+        const bool is_unknown = first_log == sim::kNever || (world.now < first_log && first_log <= until);
+        if (is_unknown || std::ranges::any_of(world.servers, has_acknowledgment)) holders.insert(node);
     }
     // Looks ahead in the trace for nodes that turn out to have the entry.
     auto event = std::ranges::lower_bound(trace.events, world.now, {}, &sim::ImportedEvent::at);
-    for (; event != trace.events.end() && !is_quorum(holders); ++event) {
+    for (; event != trace.events.end() && event->at <= until && !is_quorum(holders); ++event) {
         const auto* step = std::get_if<sim::ImportedStep>(&event->payload);
         if (step == nullptr || without_entry.contains(event->node)) continue;
         const raft::Node& node = trace.states[step->state_index];
@@ -298,7 +309,8 @@ Evidence weigh(const Violation& violation, const sim::World& world,
                     !reports_around(violation.event, node, world).is_current)
                     may_store.insert(node);
             }
-            return may_be_stored_unreported(world, violation.index, violation.expected, may_store, is_quorum)
+            return may_be_stored_unreported(world, violation.index, violation.expected, may_store, is_quorum,
+                                            sim::kNever)
                        ? Evidence::Open
                        : Evidence::Conclusive;
         }

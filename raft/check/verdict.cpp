@@ -31,6 +31,9 @@ Verdict verdict_of(const Monitor& nodes, const ClientMonitor& clients, const sim
         verdict.suspicions.push_back(suspicion);
         if (status == Status::Holds) verdict.unjudged.push_back(suspicion.property);
     }
+    verdict.steps = nodes.steps();
+    for (std::vector<StepFinding>* findings : {&verdict.steps.wrong_steps, &verdict.steps.warnings})
+        std::erase_if(*findings, [&](const StepFinding& finding) { return !is_in_period(finding.at); });
     if (const auto& wrong = clients.wrong_answer(); wrong && is_in_period(wrong->at)) {
         verdict.wrong_answer = wrong;
         verdict.linearizability = Status::Violated;

@@ -21,9 +21,12 @@ struct Verdict {
     Status linearizability = Status::Holds;
     std::vector<Violation> suspicions = {}; // see Monitor::suspicions(); their properties are among `unjudged`
     bool compares_only_terms = false;       // an imported trace has entries, but no commands
+    StepFindings steps = {};                // of an imported trace
 
-    bool is_broken() const { return !breaches.empty() || wrong_answer; }
-    bool has_judged_nothing() const { return violations.empty() && unjudged.size() == kPropertyIds.size(); }
+    bool is_broken() const { return !breaches.empty() || wrong_answer || !steps.wrong_steps.empty(); }
+    bool has_judged_nothing() const {
+        return violations.empty() && steps.wrong_steps.empty() && unjudged.size() == kPropertyIds.size();
+    }
     Status status_of(Property property) const;
 };
 

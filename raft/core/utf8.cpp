@@ -22,7 +22,9 @@ void append_character(std::string& text, char32_t code) {
 }
 
 std::size_t valid_utf8_length(std::string_view bytes) {
-    return static_cast<std::size_t>(utf8::find_invalid(bytes.begin(), bytes.end()) - bytes.begin());
+    // A large file is usually all ASCII, which this skips several times as fast.
+    const auto first = std::ranges::find_if(bytes, [](char c) { return (c & 0x80) != 0; });
+    return static_cast<std::size_t>(utf8::find_invalid(first, bytes.end()) - bytes.begin());
 }
 
 // The conversion that does not throw does not check either. But only valid text survives the way there and back.

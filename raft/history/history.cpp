@@ -42,7 +42,9 @@ void DerivedData::add(const sim::World& world, const sim::TraceEvent& event, con
     if (record.kind == Record::Kind::NodeEvent) rules.add(record.node, record.at, judged_rules(page, record));
     const std::size_t violations_before = safety.violations().size();
     safety.observe(world, event);
-    if (safety.violations().size() > violations_before) stops.add_violation(record.at, event.number);
+    const bool is_wrong_step =
+        std::ranges::count(safety.steps().wrong_steps, event.number, &check::StepFinding::event) > 0;
+    if (safety.violations().size() > violations_before || is_wrong_step) stops.add_violation(record.at, event.number);
 }
 
 // Listens to the world and records each event.

@@ -168,6 +168,8 @@ class History {
     }
     // All violations of safety properties, in the order in which they happened.
     const std::vector<check::Violation>& violations() const { return derived_.safety.violations(); }
+    // The wrong steps of an imported trace, including those that are still to come.
+    const std::vector<check::StepFinding>& wrong_steps() const { return derived_.safety.steps().wrong_steps; }
     // The first violation of a property up to and including a time; nullptr: there is none.
     const check::Violation* first_violation(check::Property property, sim::Time until) const;
     // The first breach (check::is_breach) of each property, sorted by time.

@@ -4,13 +4,16 @@
 
 #include <functional>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <variant>
 
 #include "raft/check/trial.h"
 #include "raft/check/verdict.h"
+#include "raft/file/import/trace_files.h"
 #include "raft/file/scenario/scenario.h"
+#include "raft/raftarium/verdict_text.h"
 #include "raft/sim/cursor.h"
 #include "raftarium/raftarium.h"
 
@@ -19,8 +22,9 @@ namespace raftarium {
 // Parses the text of a scenario, a saved run, a file of events, a trace or a log.
 std::variant<file::Scenario, file::Problem> parse_run(std::string_view text);
 
-// The same for a run that must pass or fail: a trace with a misspelt key is refused.
-std::variant<file::Scenario, file::Problem> parse_run_strictly(std::string_view text);
+// Like file::import_files(). Of several tests in a debug log it judges all, and returns the one that is worst.
+std::variant<file::ImportedRun, file::TraceFileProblem> import_run(
+    std::span<const file::TraceFile> files, std::optional<file::ForeignLog> format = std::nullopt);
 
 // Returns the scenario's end, or a few seconds after its last input if it has none.
 sim::Time end_of(const file::Scenario& scenario);
@@ -40,26 +44,18 @@ using ShouldContinue = std::function<bool(const sim::Cursor&, const sim::InputSe
 CheckedRun run_checked(const file::Scenario& scenario, sim::Time until, sim::Listener listener,
                        const ShouldContinue& should_continue);
 
+CheckedRun play_to_end(const file::Scenario& scenario);
+
 // Returns the verdict of `raftarium check` and of the library. It passes only if the `required` properties were judged.
-Verdict judge_run(const CheckedRun& run, const Properties& required);
+// Without them, it requires the defaults that <raftarium/raftarium.h> lists.
+Verdict judge_run(const CheckedRun& run, const std::optional<Properties>& required);
 
 // Returns why the run fails even if no property is required, or nullopt if it does not.
 std::optional<std::string> failure_of(const CheckedRun& run);
 
-// The verdict on an imported trace keeps its letters, because graders and other scripts read it.
-sim::NodeNames names_in_reports(const sim::World& world);
-
 // Returns the failure, or what held.
 std::string describe(const CheckedRun& run);
 
-// Names the first violation, breach and wrong answer: "violated: election_safety at 812.5 ms (event 412, node B)". If
-// there is none, says what held and what could not be judged: "all 11 properties held, the answers …".
-std::string describe(const check::Verdict& verdict, const sim::NodeNames& names = {});
-std::string describe(const check::Violation& violation, const sim::NodeNames& names = {});
-// Example: "not_linearizable at 700 ms (event 226, client 1): 5 for GET".
-std::string describe(const check::WrongAnswer& wrong);
-// Example: "wrong_step at 812.5 ms (event 412, node B): commit_index decreased".
-std::string describe(const check::Finding& finding, const sim::NodeNames& names = {});
 // For CheckedRun::differs_at.
 std::string describe_difference(sim::Time at);
 

@@ -9,9 +9,8 @@
 #include "raft/explore/story.h"
 #include "raft/file/export/events_json.h"
 #include "raft/file/export/state_json.h"
-#include "raft/file/import/misspelt_keys.h"
-#include "raft/file/import/trace_files.h"
 #include "raft/file/import/trace_json.h"
+#include "raft/file/import/trace_keys.h"
 #include "raft/file/text/numbers.h"
 #include "raft/file/text/text_encoding.h"
 #include "raft/raftarium/checked_run.h"
@@ -41,23 +40,32 @@ std::variant<file::Scenario, file::Problem> decode_run(std::string_view bytes) {
 
 std::vector<Violation> list_violations(const CheckedRun& run) {
     std::vector<Violation> all;
-    const auto add = [&](std::string_view id, sim::Time at, raft::NodeId node, std::string text) {
+    const sim::Config& config = run.world.config;
+    const auto add = [&](std::string_view id, sim::Time at, raft::NodeId node, std::string text,
+                         const sim::Place& place = {}) {
         std::string name;
         if (node != raft::kNobody) {
             name = sim::Capabilities(run.world).original_name(node);
             if (name.empty()) name = raft::name_of(node);
         }
-        all.push_back({std::string(id), static_cast<double>(at) / sim::kMillisecond, std::move(name), std::move(text)});
+        all.push_back({std::string(id), static_cast<double>(at) / sim::kMillisecond, std::move(name), std::move(text),
+                       "", place.file, place.line});
     };
+    for (const check::StepFinding& finding : run.verdict.steps.wrong_steps) {
+        const bool has_rule = finding.info().has_rule();
+        add(has_rule ? check::kWrongStep : check::id_of(finding), finding.at, finding.step.node,
+            describe(finding, config), sim::Capabilities(config).place_of_line(finding.line));
+        if (has_rule) all.back().rule = check::id_of(finding);
+    }
     for (const check::Violation& violation : run.verdict.violations) {
-        add(check::id_of(violation.property), violation.at, violation.node,
-            describe(violation, names_in_reports(run.world)));
+        add(check::id_of(violation.property), violation.at, violation.node, describe(violation, config),
+            sim::Capabilities(config).place_of_event(violation.event));
     }
     if (const auto& wrong = run.verdict.wrong_answer)
         add(check::kNotLinearizable, wrong->at, raft::kNobody, describe(*wrong));
     if (all.empty() && run.step_failure) {
         const check::Finding finding = check::finding_of(*run.step_failure);
-        add(finding.failure_id, finding.at, finding.node, describe(finding, names_in_reports(run.world)));
+        add(finding.failure_id, finding.at, finding.node, describe(finding, config.names));
     }
     std::ranges::stable_sort(all, {}, &Violation::at_ms);
     return all;
@@ -80,33 +88,55 @@ Verdict to_verdict(const CheckedRun& run) {
         for (const sim::TraceSource::Note& note : source->notes)
             verdict.notes.push_back(note.text);
     }
+    for (const check::StepFinding& warning : run.verdict.steps.warnings)
+        verdict.warnings.push_back(describe(warning, run.world.config));
     return verdict;
 }
 
-CheckedRun play_to_end(const file::Scenario& scenario) {
-    const auto always_continue = [](const auto&, const auto&) { return true; };
-    return run_checked(scenario, end_of(scenario), /*listener=*/{}, always_continue);
+// Once a trace has entries, a pass must mean that they were compared.
+Properties default_properties(const sim::Config& config) {
+    Properties required{std::string(check::id_of(check::Property::ElectionSafety))};
+    if (!sim::Capabilities(config).reports_entries()) return required;
+    for (const check::Property property : {check::Property::LeaderCompleteness, check::Property::StateMachineSafety})
+        required.emplace_back(check::id_of(property));
+    return required;
 }
 
-// Explains the letters by which a verdict names the nodes: "; in the trace, A is n1, B is n2".
-std::string describe_names(const sim::World& world) {
-    std::vector<std::string> names;
-    for (const sim::Server& server : world.servers) {
-        const std::string letter(1, raft::name_of(server.node.id));
-        const std::string_view name = sim::Capabilities(world).original_name(server.node.id);
-        if (!name.empty() && name != letter) names.push_back(letter + " is " + file::printable(name));
-    }
-    if (names.empty()) return "";
-    return "; in the trace, " + raft::join(names, ", ");
-}
-
-Verdict judge_imported(const file::Scenario& trace, const Properties& required) {
-    for (const std::string& id : required) {
+Verdict judge_imported(const file::Scenario& trace, const std::optional<Properties>& required) {
+    if (const auto misspelt = file::find_misspelt_key(trace.config)) return bad_input(*misspelt);
+    for (const std::string& id : required.value_or(Properties())) {
         if (std::ranges::count(check::kPropertyIds, std::string_view(id)) > 0) continue;
         const std::string known = raft::join(check::kPropertyIds, ", ");
         return bad_input({"required", describe_unknown_id(id, known)});
     }
     return judge_run(play_to_end(trace), required);
+}
+
+Verdict judge_text(std::string_view text, const std::optional<Properties>& required) {
+    if (text.find_first_not_of(" \t\r\n") == std::string_view::npos)
+        return bad_input({"line 1", "is missing, expected a trace that begins with " + std::string(file::kTraceHint)});
+    const auto decoding = file::decode_text(std::string(text));
+    if (const auto* problem = std::get_if<file::Problem>(&decoding)) return bad_input(*problem);
+    const auto parsed = parse_run(std::get<std::string>(decoding));
+    if (const auto* problem = std::get_if<file::Problem>(&parsed)) return bad_input(*problem);
+    const auto& trace = std::get<file::Scenario>(parsed);
+    // The text may be a scenario rather than a trace. Playing that would judge Raftarium's Raft instead of the
+    // caller's.
+    if (sim::Capabilities(trace.config).can_simulate())
+        return bad_input({"line 1", "begins a run of Raftarium, expected a trace; play_scenario plays such runs"});
+    return judge_imported(trace, required);
+}
+
+Verdict judge_files(const std::vector<TraceFile>& files, const std::optional<Properties>& required) {
+    if (files.empty()) return bad_input({"files", "is empty, expected at least one trace"});
+    std::vector<file::TraceFile> decoded;
+    decoded.reserve(files.size());
+    for (const TraceFile& given : files)
+        decoded.push_back(file::decode_trace_file(given.name, given.text));
+    const auto run = import_run(decoded);
+    if (const auto* failure = std::get_if<file::TraceFileProblem>(&run))
+        return bad_input({failure->file + ": " + failure->problem.location, failure->problem.message});
+    return judge_imported(std::get<file::ImportedRun>(run).scenario, required);
 }
 
 NodeState to_node_state(const sim::Server& server) {
@@ -180,46 +210,36 @@ std::string describe_proof(const explore::Coverage& coverage) {
 
 } // namespace
 
-Verdict judge_run(const CheckedRun& run, const Properties& required) {
+Verdict judge_run(const CheckedRun& run, const std::optional<Properties>& required) {
     Verdict verdict = to_verdict(run);
-    if (!run.verdict.violations.empty() || !run.verdict.suspicions.empty()) verdict.text += describe_names(run.world);
+    const Properties needed = required.value_or(default_properties(run.world.config));
     Properties missing;
     for (const std::string& id : verdict.unjudged) {
-        if (std::ranges::count(required, id) > 0) missing.push_back(id);
+        if (std::ranges::count(needed, id) > 0) missing.push_back(id);
     }
-    if (verdict.passed() && !missing.empty()) {
-        verdict.outcome = Verdict::Outcome::Undecided;
-        verdict.text = "required, but not judged: " + raft::join(missing, ", ") + "; " + verdict.text;
-    }
+    if (missing.empty() || !(verdict.passed() || run.verdict.has_judged_nothing())) return verdict;
+    const std::string reason = describe_missing_data(missing, run.world.config);
+    verdict.text = verdict.passed()
+                       ? "required, but not judged: " + raft::join(missing, ", ") + " (" + reason + "); " + verdict.text
+                       : verdict.text + " (" + reason + ')';
+    verdict.outcome = Verdict::Outcome::Undecided;
     return verdict;
 }
 
+Verdict judge_trace(std::string_view text) {
+    return judge_text(text, std::nullopt);
+}
+
 Verdict judge_trace(std::string_view text, const Properties& required) {
-    if (text.find_first_not_of(" \t\r\n") == std::string_view::npos)
-        return bad_input({"line 1", "is missing, expected a trace that begins with " + std::string(file::kTraceHint)});
-    const auto decoding = file::decode_text(std::string(text));
-    if (const auto* problem = std::get_if<file::Problem>(&decoding)) return bad_input(*problem);
-    const auto parsed = parse_run_strictly(std::get<std::string>(decoding));
-    if (const auto* problem = std::get_if<file::Problem>(&parsed)) return bad_input(*problem);
-    const auto& trace = std::get<file::Scenario>(parsed);
-    // The text may be a scenario rather than a trace. Playing that would judge Raftarium's Raft instead of the
-    // caller's.
-    if (sim::Capabilities(trace.config).can_simulate())
-        return bad_input({"line 1", "begins a run of Raftarium, expected a trace; play_scenario plays such runs"});
-    return judge_imported(trace, required);
+    return judge_text(text, required);
+}
+
+Verdict judge_trace_files(const std::vector<TraceFile>& files) {
+    return judge_files(files, std::nullopt);
 }
 
 Verdict judge_trace_files(const std::vector<TraceFile>& files, const Properties& required) {
-    if (files.empty()) return bad_input({"files", "is empty, expected at least one trace"});
-    std::vector<file::TraceFile> decoded;
-    decoded.reserve(files.size());
-    for (const TraceFile& given : files)
-        decoded.push_back(file::decode_trace_file(given.name, given.text));
-    const auto run = file::import_files(decoded);
-    const auto* unreadable = std::get_if<file::TraceFileProblem>(&run);
-    if (const auto failure = unreadable != nullptr ? *unreadable : file::find_misspelt_key_in_files(decoded))
-        return bad_input({failure->file + ": " + failure->problem.location, failure->problem.message});
-    return judge_imported(std::get<file::ImportedRun>(run).scenario, required);
+    return judge_files(files, required);
 }
 
 Run play_scenario(std::string_view text, const PlayOptions& options) {

@@ -50,7 +50,7 @@ bool Capabilities::knows_log(NodeId node) const {
 }
 
 bool Capabilities::knows_all_fields(MessageId message) const {
-    return is_simulated() || trace_->message_is_complete[message - 1];
+    return is_simulated() || trace_->given_fields[message - 1].all;
 }
 
 std::string_view Capabilities::original_name(NodeId node) const {
@@ -63,6 +63,24 @@ std::string_view Capabilities::label(NodeId node) const {
 
 const TraceSource* Capabilities::source() const {
     return is_simulated() ? nullptr : &trace_->source;
+}
+
+const UnreadKeys* Capabilities::unread_keys() const {
+    return is_simulated() ? nullptr : &trace_->unread_keys;
+}
+
+bool Capabilities::reports_entries() const {
+    return !is_simulated() && (trace_->has_entry_terms || !trace_->unread_keys.entries.empty());
+}
+
+Place Capabilities::place_of_event(std::uint64_t event) const {
+    if (is_simulated()) return {};
+    const auto next = std::ranges::upper_bound(trace_->events, event, {}, &ImportedEvent::number);
+    return next == trace_->events.begin() ? Place() : place_of_line(std::prev(next)->line);
+}
+
+Place Capabilities::place_of_line(std::size_t line) const {
+    return is_simulated() ? Place() : trace_->origins.place_of(line);
 }
 
 } // namespace sim::inline abi

@@ -94,6 +94,14 @@ class Capabilities {
     std::string_view label(NodeId node) const;
     // Returns nullptr in a simulated run.
     const TraceSource* source() const;
+    // The keys of a trace that were not read. Returns nullptr in a simulated run.
+    const UnreadKeys* unread_keys() const;
+    // Whether a trace reports log entries, if only under a key that was not read.
+    bool reports_entries() const;
+    // The line of the user's file that has caused the event with this number. It is unknown in a simulated run.
+    Place place_of_event(std::uint64_t event) const;
+    // The same for a line of the trace; see LineOrigins.
+    Place place_of_line(std::size_t line) const;
 
   private:
     bool is_simulated() const { return trace_ == nullptr; }

@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -49,6 +50,7 @@ struct ImportedMessageEnd {
     bool lost = false;
     LostBy lost_by = LostBy::Nothing; // the reason for a loss, if reported
     raft::Message unreported;         // `from` is kNobody if the sending was reported
+    bool is_guessed = false;          // the line has too few fields to tell which of the messages in flight it means
 };
 
 struct ImportedTimer {
@@ -67,6 +69,45 @@ struct ImportedEvent {
     NodeId node = raft::kNobody; // the affected node
     std::uint64_t cause = 0;     // the number of the event that caused it; 0 if not reported
     std::variant<ImportedStep, ImportedSend, ImportedMessageEnd, ImportedTimer, ImportedInput> payload;
+    std::uint64_t number = 0; // of its first event in the run; a step without events has that of the next event
+    std::uint32_t line = 0;   // see LineOrigins
+};
+
+// The fields of a message that the trace gives. The others have default values.
+struct GivenFields {
+    bool all = false;
+    bool term = false;
+    bool last_log = false; // both its index and its term
+    bool prev_log_index = false;
+    bool prev_log_term = false;
+    bool leader_commit = false;
+    bool match_index = false;
+};
+
+// A line in which a node reports its state, even if nothing has changed. The values that the line does not give may be
+// out of date.
+struct StateReport {
+    Time at = 0;
+    std::size_t state_index = 0; // into ImportedTrace::states
+    std::size_t position = 0;    // how many of ImportedTrace::events precede the line's step
+    std::uint32_t line = 0;      // see LineOrigins
+    bool has_step = false;       // the event at `position` is that step
+    bool is_late = false;        // its time is before that of the node's previous line
+    bool gives_term = false;
+    bool gives_role = false;
+    bool gives_vote = false;
+    bool gives_log = false;
+    bool gives_commit = false;
+    bool gives_members = false;
+    bool installs_snapshot = false; // without listing the log, so it may have kept entries after the snapshot (§7)
+    raft::NodeSet gives_match;      // the peers whose matchIndex it gives
+};
+
+// The event "end": a majority has been connected for at least `calm`.
+struct TraceEnd {
+    Time at = 0;
+    Time calm = 0;
+    std::uint32_t line = 0; // see LineOrigins
 };
 
 // The nodes that report each Detail.
@@ -116,7 +157,7 @@ struct ImportedTrace {
     // log, the log may just be out of date.
     std::vector<std::pair<Time, NodeId>> short_logs;
     ReportedDetails details{};
-    std::vector<bool> message_is_complete; // whether all fields of a message are reported, indexed by id - 1
+    std::vector<GivenFields> given_fields; // of each message, indexed by id - 1
     std::string text;                      // the trace's source text: one JSON object per line
     TraceSource source;
     std::array<Time, raft::kMaxNodes> term_known_from{};             // a line may give a role without a term
@@ -129,11 +170,13 @@ struct ImportedTrace {
     raft::Index highest_reported_index = 0;     // the end of the longest log in `log_reports`
     bool has_entry_terms = false;               // false if logs are given only by their lengths
     bool has_commands = false;
-    bool has_unread_commands = false;   // entries seem to have commands, but under an unknown key
     bool confirms_all_elections = true; // it reports the votes of a majority for every leader
-    std::array<std::vector<LeaderReport>, raft::kMaxNodes> leader_reports; // by leader, sorted by time
-    bool has_unread_leader = false; // a line seems to name a leader, but under an unknown key
+    std::array<std::vector<LeaderReport>, raft::kMaxNodes> leader_reports;     // by leader, sorted by time
     std::array<std::vector<UnlistedCommit>, raft::kMaxNodes> unlisted_commits; // by node, sorted by index
+    std::array<std::vector<StateReport>, raft::kMaxNodes> state_reports;       // by node, in order
+    std::vector<TraceEnd> ends;
+    UnreadKeys unread_keys;
+    LineOrigins origins;
 
     // Returns nullptr if the leader may have had a majority.
     const MinorityLeader* find_minority_leader(const raft::Node& leader) const {

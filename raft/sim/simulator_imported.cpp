@@ -61,7 +61,7 @@ std::optional<VoteRequest> last_vote_request(const World& world, NodeId candidat
     std::optional<VoteRequest> last;
     std::size_t message_index = 0; // counts all messages, in the order of their ids
     const auto observe = [&](const raft::Message& message) {
-        const bool is_complete = trace.message_is_complete[message_index];
+        const bool is_complete = trace.given_fields[message_index].all;
         ++message_index;
         const auto* request = std::get_if<raft::RequestVote>(&message.body);
         if (request == nullptr || message.from != candidate || message.term == 0) return;

@@ -16,7 +16,8 @@ check_variant 0 lost-snapshot.jsonl 's/"snapshot":0,//'
 check_variant 0 lost-snapshot.jsonl '/"at":901/i {"at":900,"node":"n2","event":"timer_fires"}\n{"at":900,"node":"n2","leader":"n1"}'
 check_variant 1 lost-snapshot.jsonl '/"at":901/s/"op":"b"/"op":"x"/'
 has .out "violated: log_matching"
-check_variant 1 lost-snapshot.jsonl '/"at":950/a {"at":960,"node":"n2","commit":1}'
+check_variant 0 lost-snapshot.jsonl '/"at":950/a {"at":960,"node":"n2","commit":1}'
+check_variant 1 lost-snapshot.jsonl '/"at":950/a {"at":960,"node":"n2","role":"candidate"}\n{"at":970,"node":"n2","commit":1}'
 has .out "its commit index decreased without a restart"
 check_variant 0 lost-snapshot.jsonl 's/"snapshot":0,//; s/"snapshot":2.*/"snapshot":3,"log":[]}/'
 expect 0 check conflict-after-restart.jsonl
@@ -32,7 +33,7 @@ has .out "state_machine_safety is undecided"
 check_variant 1 snapshot-by-first.jsonl '/"at":410/a {"at":415,"node":"n3","first":2,"log":[]}'
 has .out "state_machine_safety is undecided"
 check_variant 1 snapshot-by-first.jsonl '/"at":500/s/"first".*/"first":1,"log":[{"term":1,"op":"stale"}]}/'
-has .out "violated: state_machine_safety"
+has .out "; state_machine_safety at"
 
 # The etcd library wrote this trace, through a logger that omits snapshots. Node 1 installs one in line 26.
 expect 1 check unreported-snapshot.jsonl
@@ -43,7 +44,7 @@ check_variant 1 unreported-snapshot.jsonl '26,39{/"node":1,/d}; 40s/}$/,"first":
 has .out 'log_matching is undecided'
 # It has committed stale entries if it lists their indexes again, or if the logger does report snapshots.
 check_variant 1 unreported-snapshot.jsonl '28s/}$/,"first":4,"log":[{"term":1,"op":"old"}]}/'
-has .out "violated: state_machine_safety"
+has .out "; state_machine_safety at"
 check_variant 1 unreported-snapshot.jsonl '25s/}$/,"snapshot":4}/'
 has .out "violated: state_machine_safety"
 
@@ -78,11 +79,9 @@ done
 expect 0 explain stale-member --at 1000 --why-not some_leader
 ! grep -q refused .out || fail "a later refusal is quoted: $(cat .out)"
 
-# A logger's own key keeps a trace from passing only if it hides a leader.
+# The key "state" is the role only if its value is one.
 expect 1 check state-key-once.jsonl
-has .out "required, but not judged: election_safety"
-has .err 'the key "state" is ignored'
-has .err 'may hide a second leader'
+has .out "violated: election_safety"
 check_variant 0 state-key-once.jsonl 's/"n3", "state"/"n1", "state"/'
 check_variant 0 state-key-once.jsonl 's/"state": "leader"/"state": "follower"/'
 check_variant 0 state-key-once.jsonl 's/"state": "leader"/"state": "busy"/'

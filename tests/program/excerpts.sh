@@ -71,7 +71,7 @@ expect 0 explain etcd-lone-survivor.log --at 2000 --why-not some_leader
 has .out "Because a1 has only its own pre-vote"
 has .out "b2 and c3 have not replied"
 expect 1 check etcd-lost-entries-panic.log
-has .out "node A): it has lost entries that it acknowledged"
+has .out "node a1): it has lost entries that it acknowledged"
 expect 1 run etcd-lost-entries-panic.log
 has .out "A  stopped"
 # A trace does not distinguish a crash from a clean shutdown.
@@ -106,14 +106,15 @@ verdict() {
 verdict 1 follower-drops-committed.jsonl "node C): it removed entry 1, which is committed"
 verdict 1 commit-beyond-log.jsonl "node_in_order is undecided"
 verdict 1 figure8-commit.jsonl "commits entry 1 of the earlier term 1"
-verdict 2 diverge-command-key.jsonl 'line 8: command: is not read'
-verdict 2 misspelt-role.jsonl 'line 3: Role: looks misspelt'
-verdict 1 two-leaders-state-key.jsonl "required, but not judged: election_safety"
-has .err 'the key "state" is ignored; it may be meant as "role"'
+verdict 1 diverge-command-key.jsonl "; log_matching at 8 ms"
+verdict 1 misspelt-role.jsonl "violated: election_safety"
+verdict 1 two-leaders-state-key.jsonl "violated: election_safety"
 verdict 1 timer-lines-hide-two-leaders.log "violated: election_safety"
 has .err "lead term 1: S0, S2"
 ! grep -q "2 tests" .err || fail "the lines before the title count as a test"
+sed -i 's/"Role"/"rol"/' only-misspelt-role.jsonl/*
+refused 'only-misspelt-role.jsonl: misspelt-role.jsonl: line 3: rol: looks misspelt' check only-misspelt-role.jsonl
 expect 0 run only-misspelt-role.jsonl
-has .err 'the key "Role" is ignored'
+has .err 'the key "rol" is ignored'
 refused '--require: "log_maching" is not understood' check only-misspelt-role.jsonl --require log_maching
 finish

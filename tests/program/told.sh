@@ -22,7 +22,8 @@ same events.jsonl again.jsonl
 # Two leaders of one term; another entry committed.
 sed 's/{"at":1500,"first":5/{"at":1500,"node":3,"role":"leader"}\n&/' "$trace" >two.jsonl
 expect 1 run two.jsonl
-has .out "violated: election_safety at 1500 ms"
+has .out "violated: lead_with_majority at 1500 ms"
+has .out "; election_safety at 1500 ms"
 sed '/{"at":1505.5,/s/x=3/x=9/' "$trace" >other.jsonl
 expect 1 check other.jsonl
 

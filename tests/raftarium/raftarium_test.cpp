@@ -42,7 +42,8 @@ TEST(JudgeTrace, names_the_property_the_time_and_the_node) {
     EXPECT_EQ(verdict.violations[0].property, "election_safety");
     EXPECT_EQ(verdict.violations[0].node, "n2");
     EXPECT_EQ(verdict.violations[0].at_ms, 2.5);
-    EXPECT_EQ(verdict.text, "violated: " + verdict.violations[0].text + "; in the trace, A is n1, B is n2, C is n3");
+    EXPECT_EQ(verdict.violations[0].line, 3U);
+    EXPECT_EQ(verdict.text, "violated: election_safety at 2.5 ms (line 3, node n2): it leads term 1, as does n1");
 }
 
 TEST(JudgeTrace, passes_only_if_the_required_properties_were_judged) {
@@ -50,7 +51,8 @@ TEST(JudgeTrace, passes_only_if_the_required_properties_were_judged) {
     const raftarium::Verdict verdict = judge_trace(trace);
     EXPECT_TRUE(verdict.passed());
     EXPECT_THAT(verdict.unjudged, Contains("log_matching"));
-    EXPECT_THAT(judge_trace(trace, {"log_matching"}).text, StartsWith("required, but not judged: log_matching;"));
+    EXPECT_THAT(judge_trace(trace, {"log_matching"}).text,
+                StartsWith("required, but not judged: log_matching (too few nodes report the key \"log\");"));
     EXPECT_EQ(judge_trace(trace, {"log_maching"}).outcome, Outcome::BadInput);
     EXPECT_EQ(judge_trace(trace_of({"n1", "n2"}, "status")).outcome, Outcome::Undecided);
     EXPECT_EQ(judge_trace(trace_of({}), {}).outcome, Outcome::Undecided);
@@ -70,24 +72,25 @@ TEST(JudgeTrace, refuses_a_key_that_is_misspelt_in_one_line) {
         return judge_trace(trace_of({"n1"}) + '\n' + R"({"at": 9, "node": "n2", "term": 1, ")" + key +
                            R"(": "leader"})");
     };
-    for (const std::string key : {"rol", "roel", "rolle", "Role"})
+    for (const std::string key : {"rol", "roel", "rolle"})
         EXPECT_THAT(with_key(key).text, StartsWith("line 3: " + key + ": looks misspelt, expected \"role\""));
-    EXPECT_EQ(with_key("role").outcome, Outcome::Violated);
+    for (const char* key : {"role", "Role", "state"})
+        EXPECT_EQ(with_key(key).outcome, Outcome::Violated) << key;
     EXPECT_TRUE(with_key("logger").passed());
     EXPECT_THAT(raftarium::judge_trace_files({{"a", trace_of({"n1"})}, {"b", '\n' + trace_of({"n2"}, "rol")}}).text,
                 StartsWith("b: line 3: rol: looks misspelt"));
     const std::string saved_run =
         R"({"raftarium": 9, "told": [{"event": "cluster", "nodes": [1]}, {"node": 1, "term": 1, "rol": 0}]})";
-    EXPECT_THAT(judge_trace(saved_run).text, StartsWith("told, line 2: rol: looks misspelt"));
+    EXPECT_THAT(judge_trace(saved_run).text, StartsWith("told: line 2: rol: looks misspelt"));
 }
 
 TEST(JudgeTrace, passes_no_trace_with_a_bug) {
     for (const auto& [name, outcome] : {std::pair("follower-drops-committed.jsonl", Outcome::Violated),
                                         {"commit-beyond-log.jsonl", Outcome::Undecided},
                                         {"figure8-commit.jsonl", Outcome::Undecided},
-                                        {"diverge-command-key.jsonl", Outcome::BadInput},
-                                        {"misspelt-role.jsonl", Outcome::BadInput},
-                                        {"two-leaders-state-key.jsonl", Outcome::Undecided},
+                                        {"diverge-command-key.jsonl", Outcome::Violated},
+                                        {"misspelt-role.jsonl", Outcome::Violated},
+                                        {"two-leaders-state-key.jsonl", Outcome::Violated},
                                         {"timer-lines-hide-two-leaders.log", Outcome::Violated}}) {
         EXPECT_EQ(judge_trace(source_text(std::string("tests/file/traces/bugs/") + name)).outcome, outcome) << name;
     }
@@ -102,9 +105,9 @@ TEST(JudgeTrace, judges_a_property_only_if_its_data_were_read) {
     EXPECT_TRUE(with_logs(R"([{"term": 1, "op": "a", "cmd": 7}, {"term": 1, "type": "no-op"}])").passed());
     EXPECT_TRUE(with_logs(R"([{"term": 1, "index": 1}])").passed());
     EXPECT_THAT(with_logs("[1]").text, HasSubstr("compared by their terms alone"));
-    EXPECT_EQ(with_logs(R"([{"term": 1, "Op": "a"}])").outcome, Outcome::BadInput);
+    EXPECT_THAT(with_logs(R"([{"Term": 1, "Op": "a"}])").text, StartsWith("10 of 11 properties held"));
     for (const char* log : {R"([{"term": 1, "payload": "a"}])", "1"})
-        EXPECT_THAT(with_logs(log).text, StartsWith("required, but not judged: log_matching, state_machine_safety;"));
+        EXPECT_THAT(with_logs(log).text, StartsWith("required, but not judged: log_matching, state_machine_safety ("));
     const std::string only_own_vote = trace_of({"n1"}) + '\n' + R"({"node": "n1", "voted_for": "n1"})";
     EXPECT_THAT(judge_trace(only_own_vote).unjudged, Contains("elected_by_majority"));
 }
@@ -128,8 +131,9 @@ TEST(JudgeTrace, reads_utf16_as_powershell_writes_it) {
 
 TEST(JudgeTrace, merges_the_files_of_several_processes) {
     const raftarium::TraceFile first{"a.jsonl", trace_of({"n1"})};
-    EXPECT_EQ(raftarium::judge_trace_files({{"b.jsonl", trace_of({"n2"})}, first}).text,
-              judge_trace(trace_of({"n1", "n2"})).text);
+    const raftarium::Verdict verdict = raftarium::judge_trace_files({{"logs/b.jsonl", trace_of({"n2"})}, first});
+    EXPECT_THAT(verdict.text, StartsWith("violated: election_safety at 2.5 ms (b.jsonl, line 2, node n2)"));
+    EXPECT_EQ(verdict.violations.at(0).file, "b.jsonl");
     EXPECT_THAT(raftarium::judge_trace_files({first, {"b.jsonl", "hello"}}).text, StartsWith("b.jsonl: line 1: "));
     EXPECT_EQ(raftarium::judge_trace_files({}).outcome, Outcome::BadInput);
 }

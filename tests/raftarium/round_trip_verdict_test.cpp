@@ -80,18 +80,19 @@ Scenario correct_run(std::uint64_t seed) {
 
 void expect_no_accusation(std::uint64_t seed) {
     const std::string trace = exported_events(correct_run(seed), /*has_lengths=*/seed % 3 == 0);
-    const check::Verdict verdict = play_checked(load_trace(trace)).verdict;
-    EXPECT_TRUE(verdict.violations.empty() && verdict.suspicions.empty())
-        << "seed " << seed << ": " << raftarium::describe(verdict);
+    const raftarium::CheckedRun run = play_checked(load_trace(trace));
+    EXPECT_TRUE(!run.verdict.is_broken() && run.verdict.suspicions.empty())
+        << "seed " << seed << ": " << raftarium::describe(run);
 }
 
 TEST(RoundTripVerdict, neither_accuses_nor_suspects_a_correct_run) {
-    for (std::uint64_t seed = 1; seed <= tests::run_count(8, 40); ++seed)
+    for (std::uint64_t seed = 1; seed <= tests::run_count(8, 2000); ++seed)
         expect_no_accusation(seed);
 }
 
 TEST(RoundTripVerdict, accuses_no_correct_run_in_a_rare_situation) {
     expect_no_accusation(395); // the first message after a crash brings back the entries that the crash has lost
+    expect_no_accusation(389); // a node wins with members that no event has shown it to use
 }
 
 // The other counterexamples show a stall or a wrong answer to a client, and a trace is not checked for those.
@@ -103,8 +104,8 @@ TEST(RoundTripVerdict, finds_every_stored_counterexample_that_violates_figure_3)
         const Scenario run = read(text.str());
         if (play_checked(run).verdict.breaches.empty()) continue;
         ++broken_runs;
-        const check::Verdict verdict = play_checked(load_trace(exported_events(run, /*has_lengths=*/true))).verdict;
-        EXPECT_TRUE(verdict.is_broken()) << file.path().filename() << ": " << raftarium::describe(verdict);
+        const raftarium::CheckedRun trace = play_checked(load_trace(exported_events(run, /*has_lengths=*/true)));
+        EXPECT_FALSE(trace.verdict.breaches.empty()) << file.path().filename() << ": " << raftarium::describe(trace);
     }
     EXPECT_GE(broken_runs, 20);
 }

@@ -13,7 +13,6 @@
 #include "raft/core/join.h"
 #include "raft/file/export/events_json.h"
 #include "raft/file/import/foreign_log.h"
-#include "raft/file/import/misspelt_keys.h"
 #include "raft/file/import/trace_json.h"
 #include "raft/file/text/field.h"
 #include "raft/file/text/splitter.h"
@@ -32,13 +31,14 @@ bool is_folder(const std::string& path) {
     return path != "-" && std::filesystem::is_directory(path, error);
 }
 
-// The files that are not hidden, sorted by path.
-std::vector<std::string> files_in(const std::string& folder) {
+// The files that are not hidden, sorted by path. The names of such subfolders are added to `skipped`.
+std::vector<std::string> files_in(const std::string& folder, std::vector<std::string>& skipped) {
     std::vector<std::string> paths;
     for_each_entry(folder, [&](const std::filesystem::directory_entry& entry) {
         std::error_code error;
         const bool hidden = entry.path().filename().string().starts_with('.');
         if (entry.is_regular_file(error) && !hidden) paths.push_back(entry.path().string());
+        if (entry.is_directory(error) && !hidden) skipped.push_back(entry.path().filename().string() + '/');
         return true;
     });
     std::ranges::sort(paths);
@@ -82,27 +82,25 @@ std::variant<std::string, file::Problem> read_for_opening(const std::string& pat
 
 } // namespace
 
-std::variant<file::Scenario, file::Problem> load_scenario(const std::string& path, MisspeltKeys misspelt) {
-    if (is_folder(path)) return scenario_of(import_paths({&path, 1}, std::nullopt, misspelt), path);
+std::variant<file::Scenario, file::Problem> load_scenario(const std::string& path) {
+    if (is_folder(path)) return scenario_of(import_paths({&path, 1}, std::nullopt), path);
     const auto text = read_for_opening(path);
     if (const auto* problem = std::get_if<file::Problem>(&text)) return *problem;
     const auto& contents = std::get<std::string>(text);
-    Loaded loaded =
-        misspelt == MisspeltKeys::Refuse ? raftarium::parse_run_strictly(contents) : raftarium::parse_run(contents);
+    Loaded loaded = raftarium::parse_run(contents);
     if (auto* problem = std::get_if<file::Problem>(&loaded)) return problem_of_run(contents, std::move(*problem));
     return loaded;
 }
 
 std::variant<file::ImportedRun, file::TraceFileProblem> import_paths(std::span<const std::string> paths,
-                                                                     std::optional<file::ForeignLog> format,
-                                                                     MisspeltKeys misspelt) {
+                                                                     std::optional<file::ForeignLog> format) {
     std::vector<file::TraceFile> files;
     std::vector<std::string> skipped;
     for (const std::string& path : paths) {
         const bool in_folder = is_folder(path);
         const std::size_t before = files.size();
         std::optional<file::TraceFileProblem> unsupported;
-        for (const std::string& name : in_folder ? files_in(path) : std::vector{path}) {
+        for (const std::string& name : in_folder ? files_in(path, skipped) : std::vector{path}) {
             auto read = read_trace_file(name);
             if (const auto* problem = std::get_if<file::TraceFileProblem>(&read)) return *problem;
             if (!in_folder || file::is_importable(std::get<file::TraceFile>(read).text)) {
@@ -120,12 +118,10 @@ std::variant<file::ImportedRun, file::TraceFileProblem> import_paths(std::span<c
             path,
             {"reading", "is a directory without traces, expected a file, or a folder with the traces of one run"}};
     }
-    auto imported = file::import_files(files, format);
+    auto imported = raftarium::import_run(files, format);
     auto* run = std::get_if<file::ImportedRun>(&imported);
-    if (run != nullptr && misspelt == MisspeltKeys::Refuse) {
-        if (const auto problem = file::find_misspelt_key_in_files(files)) return *problem;
-    }
     if (run != nullptr && !skipped.empty()) {
+        std::ranges::sort(skipped);
         const std::string names = raft::join(skipped, ", ");
         run->add_note({"other_files", "skipped files of unknown format: " + names, {names}});
     }

@@ -19,17 +19,12 @@
 
 namespace app {
 
-// A trace with a misspelt key can be watched, but it must not pass a check.
-enum class MisspeltKeys { Note, Refuse };
-
 // If the file cannot be read, the problem's `location` is "reading".
-std::variant<file::Scenario, file::Problem> load_scenario(const std::string& path,
-                                                          MisspeltKeys misspelt = MisspeltKeys::Note);
+std::variant<file::Scenario, file::Problem> load_scenario(const std::string& path);
 
 // Makes one run of these files, and of the traces and logs in these folders. `paths` must not be empty.
 std::variant<file::ImportedRun, file::TraceFileProblem> import_paths(std::span<const std::string> paths,
-                                                                     std::optional<file::ForeignLog> format,
-                                                                     MisspeltKeys misspelt = MisspeltKeys::Note);
+                                                                     std::optional<file::ForeignLog> format);
 
 // A run that was read from an event file. It cannot be saved back to that file.
 struct EventFileRun {

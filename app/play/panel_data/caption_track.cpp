@@ -2,6 +2,7 @@
 
 #include "app/play/text/status_caption.h"
 #include "app/play/text/stop_caption.h"
+#include "app/play/text/wrong_step_text.h"
 
 namespace app {
 namespace {
@@ -91,6 +92,9 @@ const Caption& CaptionTrack::update(const Frame& frame, const render::Catalog& c
                                    ? WorldVersion{.events = history.first_event_at(subject.at + 1) - 1}
                                    : version_of(frame.world);
     return caption_.get({history.identity(), subject, world, std::string(frame.language)}, [&] {
+        // A wrong step needs no event: a trace may end long after its last one without having made progress.
+        const sim::Time at = subject.kind == Subject::Kind::Stop ? subject.at : frame.world.now;
+        if (std::optional<Caption> wrong = caption_of_wrong_step(history, at, catalog)) return std::move(*wrong);
         Caption caption;
         if (subject.kind == Subject::Kind::Stop)
             caption = caption_of_stop(frame.run, {frame.branch, subject.at}, catalog);

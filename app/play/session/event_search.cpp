@@ -101,7 +101,9 @@ std::optional<sim::Time> EventSearch::RuleWatch::match_time(const sim::World& wo
 std::optional<sim::Time> EventSearch::SafetyWatch::match_time(const sim::World&, sim::Time from) const {
     const check::Verdict verdict = judge.verdict(from + 1);
     if (!verdict.is_broken()) return std::nullopt;
-    return verdict.breaches.empty() ? verdict.wrong_answer->at : verdict.breaches.front().at;
+    sim::Time at = verdict.wrong_answer ? verdict.wrong_answer->at : sim::kNever;
+    if (!verdict.breaches.empty()) at = verdict.breaches.front().at;
+    return verdict.steps.wrong_steps.empty() ? at : std::min(at, verdict.steps.wrong_steps.front().at);
 }
 
 std::optional<sim::Time> EventSearch::ConditionWatch::match_time(const sim::World& world, sim::Time) const {

@@ -467,6 +467,9 @@ bool Session::pause_at_violation(sim::Time after) {
         now_ = at;
         id = property;
     };
+    for (const check::StepFinding& finding : history().wrong_steps()) {
+        if (finding.info().has_rule()) consider(finding.at, "wrong_step");
+    }
     for (const check::Violation* violation : history().first_violations())
         consider(violation->at, check::id_of(*violation));
     if (const why::WrongAnswer* wrong = wrong_answer()) consider(wrong->answer.at, "linearizable");

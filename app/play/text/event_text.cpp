@@ -91,6 +91,8 @@ std::string_view key_without_reason(const history::Record& record) {
 // Returns the key of a title that depends on the record's flags, or an empty string for other events.
 std::string key_by_flags(const history::Record& record, int nodes) {
     if (is_first_report(record)) return "trace.is_in_term";
+    // Only its reason can tell that an entry was removed because of a conflict.
+    if (record.is(NodeEventKind::RemovesConflict) && !record.has_rule()) return "event.truncates_log";
     if (record.is(history::Record::kInParts)) return "event.sends_snapshot_part";
     if (!record.is(NodeEventKind::SendsHeartbeat)) return {};
     if (nodes == 1) return "event.sends_heartbeat_alone";

@@ -172,7 +172,10 @@ Caption caption_of_status(const why::Status& status, const sim::World& world, co
 Caption caption_of_cluster(const history::History& history, const sim::World& world, const Catalog& catalog) {
     if (sim::Capabilities(world).knows_all_events()) return caption_of_status(why::status_of(world), world, catalog);
     const std::optional<raft::NodeId> leader = sim::current_leader(world);
-    if (!leader && history.highlights().sees_all_nodes()) return {std::string(catalog.get("caption.no_leader"))};
+    const bool knows_all_roles = std::ranges::all_of(
+        world.servers, [&](const sim::Server& server) { return sim::Capabilities(world).knows_state(server.node.id); });
+    if (!leader && knows_all_roles && history.highlights().sees_all_nodes())
+        return {std::string(catalog.get("caption.no_leader"))};
     if (!leader) return {full_sentence(catalog.get("trace.no_known_leader"), catalog)};
     return {full_sentence(catalog.fill("chapter.leads", {{"node", node_name(*leader, catalog)}}), catalog)};
 }

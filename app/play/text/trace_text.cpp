@@ -6,6 +6,7 @@
 
 #include "app/framework/text/short_text.h"
 #include "app/play/text/safety_text.h"
+#include "app/play/text/wrong_step_text.h"
 #include "raft/core/join.h"
 #include "raft/file/text/problem.h"
 #include "raft/sim/capabilities.h"
@@ -66,10 +67,21 @@ std::string trace_notes_text(const sim::World& world, const check::Verdict& verd
     const sim::TraceSource* source = sim::Capabilities(world).source();
     if (source == nullptr) return {};
     std::vector<std::string> sentences;
+    const std::vector<check::StepFinding>& wrong_steps = verdict.steps.wrong_steps;
+    if (!wrong_steps.empty()) {
+        sentences.push_back(
+            catalog.fill("trace.wrong_step", {{"name", name_of(wrong_steps.front(), catalog)},
+                                              {"time", LogClock(world).brief(wrong_steps.front().at)}}));
+    }
     if (!verdict.violations.empty()) {
         sentences.push_back(finding_text(verdict.violations.front(), /*is_proved=*/true, world, catalog));
-    } else if (!verdict.suspicions.empty()) {
+    } else if (!verdict.suspicions.empty() && wrong_steps.empty()) {
         sentences.push_back(finding_text(verdict.suspicions.front(), /*is_proved=*/false, world, catalog));
+    }
+    if (!verdict.is_broken() && !verdict.steps.warnings.empty()) {
+        const check::StepFinding& warning = verdict.steps.warnings.front();
+        sentences.push_back(catalog.fill("trace.warning", {{"time", LogClock(world).brief(warning.at)},
+                                                           {"sentence", sentence_of(warning, catalog)}}));
     }
     // If the converter doubts the leaders, one of its notes already says why nothing is judged.
     if (verdict.has_judged_nothing() && !source->doubts_leaders)

@@ -7,6 +7,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -153,24 +154,23 @@ struct LoggedServer {
     bool is_new_process = false; // it has restarted, and has not saved its state or campaigned yet
 };
 
+std::size_t count_servers(const TestRun& test) {
+    std::size_t nodes = 0;
+    for (const DslogsLine& line : test.lines) {
+        const auto peer = LineText(line.text).number_after("s");
+        const bool has_peer = peer && *peer >= 0 && *peer < raft::kMaxNodes;
+        nodes = std::max(nodes, line.server + 1);
+        if (has_peer) nodes = std::max(nodes, static_cast<std::size_t>(*peer + 1));
+    }
+    return nodes;
+}
+
 class DslogsConverter {
   public:
-    ConversionResult run(std::string_view text) {
-        const std::vector<TestRun> tests = read_tests(text);
-        if (tests.empty()) {
-            return Problem{"line 1",
-                           "no line has a time, a topic and a server, expected lines such as "
-                           "\"008258 VOTE S4 Granting Vote to S1 at T1\""};
-        }
-        const auto failed = std::ranges::find_if(tests, &TestRun::failed);
-        const TestRun& test = failed != tests.end() ? *failed : tests.back();
-        std::size_t nodes = 0;
-        for (const DslogsLine& line : test.lines) {
-            const auto peer = LineText(line.text).number_after("s");
-            const bool has_peer = peer && *peer >= 0 && *peer < raft::kMaxNodes;
-            nodes = std::max(nodes, line.server + 1);
-            if (has_peer) nodes = std::max(nodes, static_cast<std::size_t>(*peer + 1));
-        }
+    // `choice` says why this test of the log is shown, if the log has several.
+    ConversionResult run(const TestRun& test, const std::optional<sim::TraceSource::Note>& choice) {
+        result_.is_failed_test = test.failed;
+        const std::size_t nodes = count_servers(test);
         if (nodes > raft::kMaxNodes) {
             return Problem{"line 1", "there is a server S" + std::to_string(nodes - 1) + ", expected S0 to S8"};
         }
@@ -197,7 +197,7 @@ class DslogsConverter {
         }
         note_rival_leaders();
         note_doubts(understood, about_timers, lines.size(), lines.size() + test.other_lines);
-        note_chosen_test(test, tests.size());
+        if (choice) result_.add_note(*choice);
         result_.note_skipped_lines(lines.size() - understood + test.other_lines);
         if (term_only_lines_ > 0) {
             const std::string count = std::to_string(term_only_lines_);
@@ -254,15 +254,6 @@ class DslogsConverter {
             return result_.add_note(
                 {"rival_leaders", "several servers say that they lead term " + number + ": " + names, {number, names}});
         }
-    }
-
-    void note_chosen_test(const TestRun& test, std::size_t tests) {
-        if (tests == 1) return;
-        const std::string count = std::to_string(tests);
-        const std::string choice = test.failed ? "first that failed" : "last";
-        std::string text = "contains " + count + " tests; the " + choice + " is used";
-        if (!test.name.empty()) text += ": " + test.name;
-        result_.add_note({test.failed ? "failed_test" : "last_test", text, {count}});
     }
 
     // Returns whether the line was understood.
@@ -533,7 +524,36 @@ class DslogsConverter {
 } // namespace
 
 ConversionResult convert_dslogs(std::string_view text) {
-    return DslogsConverter().run(text);
+    const std::vector<TestRun> tests = read_tests(text);
+    if (tests.empty()) {
+        return Problem{"line 1",
+                       "no line has a time, a topic and a server, expected lines such as "
+                       "\"008258 VOTE S4 Granting Vote to S1 at T1\""};
+    }
+    const auto failed = std::ranges::find_if(tests, &TestRun::failed);
+    const TestRun& usual = failed != tests.end() ? *failed : tests.back();
+    // The note says why a test is shown. Any but the usual one is shown only if it does not pass the check.
+    const auto note_on = [&](const TestRun& test) -> std::optional<sim::TraceSource::Note> {
+        if (tests.size() == 1) return std::nullopt;
+        auto [id, choice] = std::pair("unpassed_test", "first that does not pass the check");
+        if (&test == &usual && test.failed) std::tie(id, choice) = std::pair("failed_test", "first that failed");
+        if (&test == &usual && !test.failed) std::tie(id, choice) = std::pair("last_test", "last");
+        const std::string count = std::to_string(tests.size());
+        const std::string name = test.name.empty() ? "" : ": " + test.name;
+        return {
+            {id, "contains " + count + " tests, which were all judged; the " + choice + " is used" + name, {count}}};
+    };
+    ConversionResult result = DslogsConverter().run(usual, note_on(usual));
+    auto* conversion = std::get_if<Conversion>(&result);
+    if (conversion == nullptr) return result;
+    for (const TestRun& test : tests) {
+        if (&test == &usual) continue;
+        ConversionResult other = DslogsConverter().run(test, note_on(test));
+        if (count_servers(test) > raft::kMaxNodes) return other;
+        // Otherwise it fails to convert only if none of its lines says anything about Raft.
+        if (auto* converted = std::get_if<Conversion>(&other)) conversion->other_tests.push_back(std::move(*converted));
+    }
+    return result;
 }
 
 } // namespace file::inline abi

@@ -7,6 +7,7 @@
 #include "raft/file/import/etcd_server_line.h"
 #include "raft/file/import/etcd_server_log.h"
 #include "raft/file/import/tlc.h"
+#include "raft/file/import/trace_json.h"
 #include "raft/file/text/splitter.h"
 #include "raft/file/text/text_encoding.h"
 #include "raft/file/text/typed_text.h"
@@ -118,13 +119,18 @@ std::optional<Problem> find_unsupported_log(std::string_view text) {
 }
 
 bool looks_like_run(std::string_view text) {
-    return first_event(normalize_log(text)).starts_with('{') || detect_log_format(text) || find_unsupported_log(text);
+    const std::string log = normalize_log(text);
+    return first_event(log).starts_with('{') || starts_trace(log) || detect_log_format(text) ||
+           find_unsupported_log(text);
 }
 
 ConversionResult convert(ForeignLog kind, std::string_view log) {
     ConversionResult result = convert_text(kind, normalize_log(log));
-    if (auto* conversion = std::get_if<Conversion>(&result))
+    if (auto* conversion = std::get_if<Conversion>(&result)) {
         detail::add_to_header(conversion->source, conversion->events);
+        for (Conversion& test : conversion->other_tests)
+            detail::add_to_header(test.source, test.events);
+    }
     return result;
 }
 

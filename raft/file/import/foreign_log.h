@@ -38,6 +38,10 @@ struct Conversion {
     std::string events;
     std::vector<std::string> notes; // for the user: what was left out
     sim::TraceSource source = {};   // with the same notes; see "conversion" in docs/events.md
+    // A debug log may hold several tests, each with a new cluster. This conversion is then the first test that failed,
+    // or else the last, and these are the others in order.
+    std::vector<Conversion> other_tests = {};
+    bool is_failed_test = false;
 
     // Does nothing if there is a note with this id.
     void add_note(sim::TraceSource::Note note);

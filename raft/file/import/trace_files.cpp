@@ -18,8 +18,17 @@ namespace {
 
 using ImportResult = std::variant<ImportedRun, TraceFileProblem>;
 
-bool is_trace(const std::string& text) {
-    return starts_trace(first_event(text));
+// Returns whether some line reports a node or a message as a trace does. A scenario and a file of our own events do not
+// count.
+bool has_node_lines(std::string_view text) {
+    if (first_event(text).find("\"raftarium\":") != std::string_view::npos) return false;
+    bool found = false;
+    for_each_line(text, [&](std::string_view line, std::size_t) {
+        const auto has = [line](std::string_view key) { return line.find(key) != std::string_view::npos; };
+        found = found || has("\"message_sent\"") || has("\"message_delivered\"") ||
+                (has("\"node\"") && (has("\"term\"") || has("\"role\"") || has("Term\"")));
+    });
+    return found;
 }
 
 // The converters order lines by time themselves, so logs need only follow each other.
@@ -58,13 +67,19 @@ ImportResult import_traces(std::span<const TraceFile> files) {
     auto result = merge_traces(files);
     if (const auto* problem = std::get_if<TraceFileProblem>(&result)) return *problem;
     auto& merged = std::get<MergedText>(result);
-    auto scenario = read_trace(merged.text);
+    sim::LineOrigins origins{.lines = merged.sources};
+    for (const TraceFile& file : files)
+        origins.files.push_back(printable(short_name(file)));
+    auto scenario = read_trace(merged.text, std::move(origins));
     if (const auto* problem = std::get_if<Problem>(&scenario)) return locate(*problem, merged, files);
-    return ImportedRun{std::get<Scenario>(std::move(scenario)), {std::move(merged.text), {}}};
+    ImportedRun run{std::get<Scenario>(std::move(scenario)), {std::move(merged.text), {}}};
+    for (const sim::TraceSource::Note& note : merged.skipped.notes())
+        run.add_note(note);
+    return run;
 }
 
 ImportResult import_trace(const TraceFile& file) {
-    auto scenario = read_trace(file.text);
+    auto scenario = read_trace(file.text, {.files = {printable(short_name(file))}});
     if (const auto* problem = std::get_if<Problem>(&scenario)) return TraceFileProblem{file.name, *problem};
     std::string events = std::get<Scenario>(scenario).config.imported->text;
     return ImportedRun{std::get<Scenario>(std::move(scenario)), {std::move(events), {}}};
@@ -79,20 +94,34 @@ void copy_notes_to_trace(ImportedRun& run) {
     run.scenario.config.imported = sim::SharedTrace(std::move(trace));
 }
 
+ImportResult import_conversion(Conversion conversion, const std::string& file) {
+    auto scenario = read_trace(conversion.events, {.is_converted = true});
+    if (const auto* problem = std::get_if<Problem>(&scenario))
+        return TraceFileProblem{file, {"after conversion, " + problem->location, problem->message}};
+    std::vector<Conversion> other_tests = std::exchange(conversion.other_tests, {});
+    ImportedRun run{std::get<Scenario>(std::move(scenario)), std::move(conversion)};
+    if (!run.conversion.notes.empty()) copy_notes_to_trace(run);
+    for (Conversion& test : other_tests) {
+        ImportResult other = import_conversion(std::move(test), file);
+        if (std::holds_alternative<TraceFileProblem>(other)) return other;
+        run.other_tests.push_back(std::get<ImportedRun>(std::move(other)));
+    }
+    return run;
+}
+
 ImportResult import_logs(std::span<const TraceFile> files, ForeignLog format) {
     const MergedText merged = concatenate(files);
     ConversionResult converted = convert(format, merged.text);
     if (const auto* problem = std::get_if<Problem>(&converted))
         return locate(find_unsupported_log(merged.text).value_or(*problem), merged, files);
-    auto scenario = read_trace(std::get<Conversion>(converted).events);
-    if (const auto* problem = std::get_if<Problem>(&scenario))
-        return TraceFileProblem{files.front().name, {"after conversion, " + problem->location, problem->message}};
-    ImportedRun run{std::get<Scenario>(std::move(scenario)), std::get<Conversion>(std::move(converted))};
-    if (!run.conversion.notes.empty()) copy_notes_to_trace(run);
-    return run;
+    return import_conversion(std::get<Conversion>(std::move(converted)), files.front().name);
 }
 
 } // namespace
+
+std::string_view short_name(const TraceFile& file) {
+    return std::string_view(file.name).substr(file.name.find_last_of("/\\") + 1);
+}
 
 TraceFile decode_trace_file(std::string name, std::string bytes) {
     auto decoded = decode_text(bytes);
@@ -106,15 +135,16 @@ void ImportedRun::add_note(const sim::TraceSource::Note& note) {
 }
 
 bool is_importable(const std::string& text) {
-    return is_trace(text) || detect_log_format(text);
+    return starts_trace(text) || detect_log_format(text) || has_node_lines(text);
 }
 
 ImportResult import_files(std::span<const TraceFile> files, std::optional<ForeignLog> format) {
     if (format) return import_logs(files, *format);
     for (const TraceFile& file : files) {
-        const auto own_format = is_trace(file.text) ? std::nullopt : detect_log_format(file.text);
-        if (!own_format && !is_trace(file.text)) {
+        const auto own_format = starts_trace(file.text) ? std::nullopt : detect_log_format(file.text);
+        if (!own_format && !starts_trace(file.text)) {
             if (auto unsupported = find_unsupported_log(file.text)) return TraceFileProblem{file.name, *unsupported};
+            if (has_node_lines(file.text)) return import_trace(file); // which says what is wrong with its beginning
             return TraceFileProblem{file.name,
                                     {"line 1",
                                      "no line gives a node's term and role in a known form, expected a log of dslogs, "

@@ -5,6 +5,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <string_view>
 #include <variant>
 #include <vector>
 
@@ -19,12 +20,16 @@ struct TraceFile {
     std::string text;
 };
 
+// Returns the file's name without its folders.
+std::string_view short_name(const TraceFile& file);
+
 // Bytes in an unknown encoding are kept: a log may have them in lines that are skipped anyway.
 TraceFile decode_trace_file(std::string name, std::string bytes);
 
 struct ImportedRun {
     Scenario scenario;
-    Conversion conversion; // its events
+    Conversion conversion;                     // its events
+    std::vector<ImportedRun> other_tests = {}; // see Conversion::other_tests
 
     // Adds a note about how the files were chosen. It is not written into the events.
     void add_note(const sim::TraceSource::Note& note);
@@ -35,7 +40,7 @@ struct TraceFileProblem {
     Problem problem;
 };
 
-// Returns whether the text is a trace, or a log in a known format.
+// Returns whether the text is a log in a known format, or has the lines of a trace, even if it is damaged.
 bool is_importable(const std::string& text);
 
 // `files` must not be empty. The format is detected unless it is given.

@@ -25,18 +25,37 @@ bool has_event(std::string_view text, std::string_view name) {
     constexpr std::string_view kKey = "event";
     constexpr std::size_t kSearchWindow = 80; // long enough for a name in full-width characters
     for (std::size_t at = text.find(kKey); at != std::string_view::npos; at = text.find(kKey, at + 1)) {
-        if (normalize_name(text.substr(at, kSearchWindow)).find(name) != std::string::npos) return true;
+        const std::string_view window = text.substr(at, kSearchWindow);
+        const bool is_about_message = window.substr(0, kKey.size() + 12).find("\"message_") != std::string_view::npos;
+        if (is_about_message && !name.starts_with("message_")) continue; // these are most events, so save the time
+        if (normalize_name(window).find(name) != std::string::npos) return true;
+    }
+    return false;
+}
+
+// Returns whether some line has the key "applied", or "lastApplied" in any spelling.
+bool has_applied_key(std::string_view text) {
+    for (const std::string_view ending : {"pplied\"", "PPLIED\""}) {
+        for (std::size_t at = text.find(ending); at != std::string_view::npos; at = text.find(ending, at + 1)) {
+            const std::size_t end = at + ending.size() - 1;
+            const std::size_t begin = text.rfind('"', at) + 1;
+            const std::string key = fold_key(text.substr(begin, end - begin));
+            const std::size_t next = std::min(text.find_first_not_of(' ', end + 1), text.size());
+            const bool is_value = text.substr(next).find_first_of(",}]") == 0;
+            if (!is_value && (key == "applied" || key == "lastapplied")) return true;
+        }
     }
     return false;
 }
 
 // Returns the nodes that never report their state. For most files the scan ends after a few events.
-raft::NodeSet nodes_in_messages_only(std::string_view text, EventSplitter events, const TraceNames& names) {
+raft::NodeSet nodes_in_messages_only(std::string_view text, TraceLines events, const TraceNames& names) {
     raft::NodeSet message_only_nodes;
     for (int node = 0; node < names.count(); ++node)
         message_only_nodes.insert(static_cast<raft::NodeId>(node));
     if (!has_event(text, "message_sent")) return {};
-    for (EventText event = events.next(); !event.text.empty() && !message_only_nodes.empty(); event = events.next()) {
+    for (EventText event = events.next_text(); !event.text.empty() && !message_only_nodes.empty();
+         event = events.next_text()) {
         if (event.text.find("\"message_") != std::string_view::npos) continue;
         const auto parsed = parse_json(event.text);
         const auto* value = std::get_if<JsonValue>(&parsed);
@@ -64,7 +83,8 @@ sim::NodeNames names_that_fit(const sim::ImportedTrace& trace) {
 
 } // namespace
 
-bool starts_trace(std::string_view event) {
+bool starts_trace(std::string_view text) {
+    const std::string_view event = TraceLines(text).next_text().text;
     // This cheap check rules out most other files without parsing.
     if (starts_like_scenario(event) || event.find("event") == std::string_view::npos) return false;
     const auto parsed = parse_json(event);
@@ -74,36 +94,34 @@ bool starts_trace(std::string_view event) {
     return event_name_of(Fields(Field(value, "", problem, KeyMatching::Exact))) == kFirstEvent;
 }
 
-std::variant<Scenario, Problem> read_trace(std::string_view text) {
+std::variant<Scenario, Problem> read_trace(std::string_view text, sim::LineOrigins origins) {
+    if (auto excess = find_excess_events(text)) return std::move(*excess);
     Scenario scenario;
     std::string lines;
+    lines.reserve(text.size());
     std::optional<TraceReader> reader;
-    const bool reports_applied = text.find("\"applied\"") != std::string_view::npos || has_event(text, "applies");
-    EventSplitter events(text);
-    for (EventText event = events.next(); !event.text.empty(); event = events.next()) {
-        const auto parsed = parse_json(event.text, event.begin);
-        if (const auto* problem = std::get_if<Problem>(&parsed)) {
-            if (reader && events.is_truncated(event)) break;
-            return locate_in_event(*problem, event);
-        }
-        const auto& value = std::get<JsonValue>(parsed);
+    TraceLines events(text);
+    while (std::optional<TraceLines::Line> line = events.next()) {
+        append_line(*line, lines);
         FirstProblem problem;
-        const Fields fields(Field(&value, "", problem, KeyMatching::Exact));
-        if (!reader) {
+        if (reader) {
+            reader->read_line(*line, problem);
+        } else {
+            const Fields fields(Field(&line->value, "", problem, KeyMatching::Exact));
             if (event_name_of(fields) != kFirstEvent) fields["event"].reject("\"cluster\" in the first line");
-            reader.emplace(fields, reports_applied);
+            reader.emplace(fields, has_applied_key(text) || has_event(text, "applies"));
             reader->set_inferred_nodes(nodes_in_messages_only(text, events, reader->names()));
             if (fields["name"].present()) scenario.name = fields["name"].text("a text");
-        } else {
-            reader->read_line(fields);
         }
-        if (problem.found()) return locate_in_event(*problem.get(), event);
-        lines += compact_json(value) + '\n';
+        if (problem.found()) return locate_in_event(*problem.get(), line->source);
     }
+    if (events.problem()) return *events.problem();
     if (!reader) return Problem{"line 1", "is missing, expected the event \"cluster\""};
     scenario.config.options = reader->options();
     scenario.until = reader->now();
-    scenario.config.imported = sim::SharedTrace(reader->finish(std::move(lines)));
+    SkippedLines skipped;
+    events.add_skipped_to(skipped);
+    scenario.config.imported = sim::SharedTrace(reader->finish(std::move(lines), std::move(origins), skipped));
     scenario.config.names = names_that_fit(*scenario.config.imported);
     return scenario;
 }
@@ -114,7 +132,7 @@ void read_embedded_trace(const Field& list, sim::Config& config) {
     for (const JsonValue& line : list.list("a list of events"))
         lines += compact_json(line) + '\n';
     if (list.problem().found()) return;
-    auto result = read_trace(lines);
+    auto result = read_trace(lines, {.files = {list.path()}});
     if (const auto* problem = std::get_if<Problem>(&result)) {
         return list.problem().add(list.path() + ", " + problem->location, problem->message);
     }

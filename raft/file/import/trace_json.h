@@ -14,6 +14,7 @@
 #include "raft/file/text/field.h"
 #include "raft/file/text/problem.h"
 #include "raft/sim/config.h"
+#include "raft/sim/trace_source.h"
 
 namespace file::inline abi {
 
@@ -23,14 +24,14 @@ inline constexpr std::string_view kTraceHint =
     "raftarium convert creates such lines from etcd and dslogs logs that give a term or role, as in \"became leader at "
     "term 2\", and from tlc logs with their \"State 1\"";
 
-// Returns whether the event marks the start of a trace.
-bool starts_trace(std::string_view event);
+// Returns whether the text's first event marks the start of a trace. Lines without JSON may precede it.
+bool starts_trace(std::string_view text);
 
 // Reads and writes a trace that is embedded in a scenario as a list of its events.
 void read_embedded_trace(const Field& list, sim::Config& config);
 std::string write_embedded_trace(const sim::SharedTrace& trace);
 
 // Reads a whole trace file, or returns the problem with its first invalid line.
-std::variant<Scenario, Problem> read_trace(std::string_view text);
+std::variant<Scenario, Problem> read_trace(std::string_view text, sim::LineOrigins origins = {});
 
 } // namespace file::inline abi

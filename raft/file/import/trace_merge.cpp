@@ -16,7 +16,7 @@ namespace file::inline abi {
 namespace {
 
 struct Line {
-    JsonValue value; // an object
+    std::string text; // an object, and a line end
     LineSource source;
     sim::Time time = 0; // never less than that of an earlier line of its file
 };
@@ -49,11 +49,11 @@ class TraceMerger {
         JsonValue::List nodes;
         for (const std::string& name : names_)
             nodes.push_back({name});
-        set_member(head_.value, "nodes", {std::move(nodes)});
-        if (origin_) set_member(head_.value, "at", origin_->second);
-        MergedText merged{compact_json(head_.value) + '\n', {head_.source}};
+        set_member(head_, "nodes", {std::move(nodes)});
+        if (origin_) set_member(head_, "at", origin_->second);
+        MergedText merged{compact_json(head_) + '\n', {head_source_}, skipped_};
         for (const Line& line : lines_) {
-            merged.text += compact_json(line.value) + '\n';
+            merged.text += line.text;
             merged.sources.push_back(line.source);
         }
         return merged;
@@ -68,18 +68,14 @@ class TraceMerger {
     };
 
     std::optional<Problem> read(std::size_t file) {
-        EventSplitter events(files_[file].text);
+        if (auto excess = find_excess_events(files_[file].text)) return excess;
+        TraceLines events(files_[file].text, short_name(files_[file]));
         std::optional<TraceNames> names;
         std::optional<sim::Time> time;
-        for (EventText event = events.next(); !event.text.empty(); event = events.next()) {
-            auto parsed = parse_json(event.text, event.begin);
-            if (const auto* problem = std::get_if<Problem>(&parsed)) {
-                if (names && events.is_truncated(event)) break;
-                return locate_in_event(*problem, event);
-            }
-            Line line{std::get<JsonValue>(std::move(parsed)), {file, event.begin.line}};
+        while (std::optional<TraceLines::Line> event = events.next()) {
+            Line line{{}, {file, event->source.begin.line}};
             FirstProblem problem;
-            const Fields fields(Field(&line.value, "", problem, KeyMatching::Exact));
+            const Fields fields(Field(&event->value, "", problem, KeyMatching::Exact));
             const bool is_head = !names;
             if (is_head) {
                 read_head(fields, names.emplace());
@@ -90,14 +86,17 @@ class TraceMerger {
             }
             line.time = time.value_or(0);
             if (!is_head) observe(fields, *names, line);
-            if (problem.found()) return locate_in_event(*problem.get(), event);
+            if (problem.found()) return locate_in_event(*problem.get(), event->source);
             if (!is_head) {
+                append_line(*event, line.text);
                 lines_.push_back(std::move(line));
             } else if (file == 0) {
-                head_ = std::move(line);
+                head_ = std::move(event->value);
+                head_source_ = line.source;
             }
         }
-        return std::nullopt;
+        events.add_skipped_to(skipped_);
+        return events.problem();
     }
 
     void read_head(const Fields& head, TraceNames& names) {
@@ -147,18 +146,22 @@ class TraceMerger {
     void separate_numbers() {
         std::map<std::pair<std::size_t, std::string>, std::size_t> numbers;
         for (Line& line : lines_) {
+            auto event = std::get<JsonValue>(parse_json(line.text));
             for (const std::string_view key : {"n", "cause"}) {
-                JsonValue* value = find_mutable_member(line.value, key);
+                JsonValue* value = find_mutable_member(event, key);
                 const auto old_number = value != nullptr ? number_in(*value) : std::nullopt;
                 if (!old_number) continue;
                 const auto number = numbers.try_emplace({line.source.file, *old_number}, numbers.size() + 1).first;
                 value->value = JsonNumber{std::to_string(number->second)};
             }
+            line.text = compact_json(event) + '\n';
         }
     }
 
     std::span<const TraceFile> files_;
-    Line head_;
+    JsonValue head_;
+    LineSource head_source_;
+    SkippedLines skipped_;
     std::vector<std::string> names_;
     std::optional<std::pair<sim::Time, JsonValue>> origin_; // the earliest, and as it was written
     std::vector<Line> lines_;

@@ -27,39 +27,27 @@ std::string key_of(const Fields& line, const TraceNames& names) {
     return type + ' ' + node("from") + ' ' + node("to");
 }
 
-const JsonValue* find_line_member(const JsonValue& line, std::string_view key) {
-    const auto& members = std::get<JsonValue::Object>(line.value);
-    const auto found = std::ranges::find(members, key, &JsonMember::key);
-    return found == members.end() ? nullptr : &found->value;
-}
-
-// A trace gives entries either as a list or as a count. Returns the count as JSON text.
-std::optional<std::string> number_of_entries(const JsonValue& entries) {
-    if (const auto* list = std::get_if<JsonValue::List>(&entries.value)) return std::to_string(list->size());
-    if (const auto* number = std::get_if<JsonNumber>(&entries.value)) return number->text;
-    return std::holds_alternative<std::nullptr_t>(entries.value) ? std::optional<std::string>("0") : std::nullopt;
-}
-
-// Returns whether the lines of a send and of an `end` (a delivery or loss) agree on every message field that both have.
-bool fields_agree(const JsonValue& sent, const JsonValue& end) {
-    constexpr std::array<std::string_view, 18> kFields{
-        "term",           "vote_granted",  "success",       "last_log_index", "last_log_term",
-        "prev_log_index", "prev_log_term", "leader_commit", "match_index",    "conflict_term",
-        "conflict_index", "entries_from",  "entries_to",    "asked_in",       "last_included_index",
-        "part",           "parts",         "next_part"};
-    const auto same = [&](std::string_view key) {
-        const JsonValue* sent_value = find_line_member(sent, key);
-        const JsonValue* end_value = find_line_member(end, key);
-        return sent_value == nullptr || end_value == nullptr || compact_json(*sent_value) == compact_json(*end_value);
+// Returns a hash other than 0 (FNV-1a).
+std::uint32_t hash_of_json(const JsonValue& value, std::uint32_t hash = 2'166'136'261U) {
+    const auto add = [&hash](std::string_view text) {
+        for (const char c : text)
+            hash = (hash ^ static_cast<unsigned char>(c)) * 16'777'619U;
+        hash *= 16'777'619U; // marks the end of the text
     };
-    if (!std::ranges::all_of(kFields, same)) return false;
-    const JsonValue* sent_entries = find_line_member(sent, "entries");
-    const JsonValue* end_entries = find_line_member(end, "entries");
-    if (sent_entries == nullptr || end_entries == nullptr) return true;
-    const bool both_listed = std::holds_alternative<JsonValue::List>(sent_entries->value) &&
-                             std::holds_alternative<JsonValue::List>(end_entries->value);
-    return both_listed ? compact_json(*sent_entries) == compact_json(*end_entries)
-                       : number_of_entries(*sent_entries) == number_of_entries(*end_entries);
+    if (const auto* number = std::get_if<JsonNumber>(&value.value)) {
+        add(number->text);
+    } else if (const auto* text = std::get_if<std::string>(&value.value)) {
+        add(*text);
+    } else if (const auto* list = std::get_if<JsonValue::List>(&value.value)) {
+        for (const JsonValue& element : *list)
+            hash = hash_of_json(element, hash);
+    } else if (const auto* object = std::get_if<JsonValue::Object>(&value.value)) {
+        for (const JsonMember& member : *object)
+            hash = hash_of_json(member.value, hash);
+    } else {
+        add(compact_json(value));
+    }
+    return std::max(hash, 1U);
 }
 
 // The maximum number of messages in flight of one type between two nodes. Beyond it, the oldest are assumed to be lost.
@@ -219,6 +207,47 @@ sim::LostBy read_lost_by(const Field& field) {
 
 } // namespace
 
+TraceMessages::Signature TraceMessages::signature_of(const Fields& line, const TraceNames& names) {
+    static constexpr std::array<std::string_view, 19> kFields{"term",
+                                                              "vote_granted",
+                                                              "success",
+                                                              "last_log_index",
+                                                              "last_log_term",
+                                                              "prev_log_index",
+                                                              "prev_log_term",
+                                                              "leader_commit",
+                                                              "match_index",
+                                                              "conflict_term",
+                                                              "conflict_index",
+                                                              "entries_from",
+                                                              "entries_to",
+                                                              "asked_in",
+                                                              "last_included_index",
+                                                              "part",
+                                                              "parts",
+                                                              "next_part",
+                                                              "type"};
+    enum Slot : std::uint8_t { From = kFields.size(), To, EntryCount, EntryList };
+    static_assert(EntryList + 1 == std::tuple_size_v<Signature>);
+    Signature signature{};
+    for (const auto& [key, value] : std::get<JsonValue::Object>(line.as_field().value()->value)) {
+        const std::string_view name = key;
+        if (const auto* field = std::ranges::find(kFields, name); field != kFields.end()) {
+            signature[static_cast<std::size_t>(field - kFields.begin())] = hash_of_json(value);
+        } else if (name == "from" || name == "to") {
+            if (const auto node = names.find(value)) signature[name == "from" ? From : To] = *node + 1U;
+        } else if (name == "entries") { // a list, their number, or null for none
+            const auto* list = std::get_if<JsonValue::List>(&value.value);
+            const std::string count = list != nullptr ? std::to_string(list->size()) : number_in(value).value_or("0");
+            signature[EntryCount] = hash_of_json({count});
+            if (list != nullptr) signature[EntryList] = hash_of_json(value);
+        }
+    }
+    // An "AppendEntries" is also an "appendentries", so the type's spelling must not tell messages apart.
+    if (line["type"].present()) signature[kFields.size() - 1] = hash_of_json({line["type"].name("a message's type")});
+    return signature;
+}
+
 raft::Message TraceMessages::read_message(const Fields& line, raft::NodeId from, const std::vector<TraceNode>& nodes,
                                           TraceCluster& cluster) {
     const TraceNames& names = cluster.names;
@@ -234,32 +263,46 @@ raft::Message TraceMessages::read_message(const Fields& line, raft::NodeId from,
     std::visit(
         [&](auto& body) { read_body(line, nodes[from].log_as_leader_of(message.term), body, cluster, is_complete); },
         message.body);
-    is_complete_.back() = is_complete;
+    const auto has = [&line](std::string_view key) { return line[key].present(); };
+    sim::GivenFields& given = given_.back();
+    given = {.all = is_complete, .term = has("term")};
+    if (std::holds_alternative<raft::RequestVote>(message.body)) {
+        given.last_log = has("last_log_index") && has("last_log_term");
+    } else if (std::holds_alternative<raft::AppendEntries>(message.body)) {
+        given.prev_log_index = has("prev_log_index");
+        given.prev_log_term = has("prev_log_term");
+        given.leader_commit = has("leader_commit");
+    } else {
+        given.match_index = has("match_index");
+    }
     return message;
 }
 
 sim::ImportedSend TraceMessages::read_send(const Fields& line, raft::NodeId node, std::size_t event_index,
                                            const std::vector<TraceNode>& nodes, TraceCluster& cluster) {
-    is_complete_.push_back(false);
-    const bool has_id = line["message"].present();
+    given_.emplace_back();
     Queue& waiting = in_flight_[key_of(line, cluster.names)];
-    const sim::MessageId number = is_complete_.size(); // messages are numbered from 1
-    waiting.push_back({number, event_index, has_id ? JsonValue() : *line.as_field().value()});
-    if (waiting.size() > kMaxInFlight) waiting.pop_front();
+    const sim::MessageId number = given_.size(); // messages are numbered from 1
+    waiting.push_back({number, event_index, signature_of(line, cluster.names)});
+    if (waiting.size() > kMaxInFlight) waiting.erase(waiting.begin());
     return {.message = read_message(line, node, nodes, cluster)};
 }
 
 // Removes and returns the oldest send that agrees with every field of the line.
-std::optional<TraceMessages::InFlight> TraceMessages::take_matching_send(const Fields& line, const TraceNames& names) {
+std::optional<TraceMessages::InFlight> TraceMessages::take_matching_send(const Fields& line, const Signature& signature,
+                                                                         const TraceNames& names) {
     const auto found = in_flight_.find(key_of(line, names));
     if (found == in_flight_.end()) return std::nullopt;
     Queue& waiting = found->second;
-    const bool has_id = line["message"].present();
-    const auto match = std::ranges::find_if(waiting, [&](const InFlight& candidate) {
-        return has_id || fields_agree(candidate.line, *line.as_field().value());
-    });
+    const auto agree = [](std::uint32_t a, std::uint32_t b) { return a == 0 || b == 0 || a == b; };
+    auto match = std::ranges::find_if(
+        waiting, [&](const InFlight& candidate) { return std::ranges::equal(candidate.signature, signature, agree); });
+    // An id decides even if the fields differ, unless the line describes a message of its own. Each process may have
+    // numbered its messages from 1.
+    const bool is_whole = line["type"].present() && line["from"].present();
+    if (match == waiting.end() && line["message"].present() && !is_whole) match = waiting.begin();
     if (match == waiting.end()) return std::nullopt;
-    InFlight sent = std::move(*match);
+    const InFlight sent = *match;
     waiting.erase(match);
     if (waiting.empty()) in_flight_.erase(found);
     return sent;
@@ -271,15 +314,22 @@ TraceMessages::EndedMessage TraceMessages::read_delivery_or_loss(const Fields& l
                                                                  TraceCluster& cluster) {
     sim::ImportedMessageEnd end{.message = 0, .lost = lost};
     if (lost) end.lost_by = read_lost_by(line["lost_by"]);
-    const auto sent = take_matching_send(line, cluster.names);
+    const Signature signature = signature_of(line, cluster.names);
+    const auto sent = take_matching_send(line, signature, cluster.names);
     if (!sent) { // the trace did not report the send, so this line introduces the message
-        is_complete_.push_back(false);
-        end.message = is_complete_.size();
+        given_.emplace_back();
+        end.message = given_.size();
         const raft::NodeId from = cluster.names.node(line["from"]);
         end.unreported = read_message(line, from, nodes, cluster);
         return {end, end.unreported};
     }
     end.message = sent->number;
+    const auto repeats = [](std::uint32_t of_send, std::uint32_t own) { return of_send == 0 || own != 0; };
+    // Refusals differ in their optional hints, and it does not matter which of them has arrived.
+    const auto is_false = [&line](std::string_view key) { return line[key].present() && !line[key].boolean(); };
+    const bool is_refusal = line["term"].present() && (is_false("success") || is_false("vote_granted"));
+    end.is_guessed =
+        !line["message"].present() && !is_refusal && !std::ranges::equal(sent->signature, signature, repeats);
     auto& send_event = std::get<sim::ImportedSend>(events[sent->event_index].payload);
     send_event.due = at;
     send_event.cut = end.lost_by == sim::LostBy::Cut;

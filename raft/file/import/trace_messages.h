@@ -1,8 +1,9 @@
 // Reads the messages of an imported trace and matches each delivery or loss with its send.
 #pragma once
 
+#include <array>
 #include <cstddef>
-#include <deque>
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
@@ -28,24 +29,28 @@ class TraceMessages {
                                        std::vector<sim::ImportedEvent>& events, const std::vector<TraceNode>& nodes,
                                        TraceCluster& cluster);
 
-    // Returns, for each message in order, whether the trace reported all its fields.
-    std::vector<bool> take_complete_flags() { return std::move(is_complete_); }
+    // Returns the given fields of each message, in order.
+    std::vector<sim::GivenFields> take_given_fields() { return std::move(given_); }
 
   private:
+    // The fields by which a line tells messages apart, each as a hash of its value; 0 if the line lacks it.
+    using Signature = std::array<std::uint32_t, 23>;
+    static Signature signature_of(const Fields& line, const TraceNames& names);
+
     struct InFlight {
         sim::MessageId number = 0;
         std::size_t event_index = 0;
-        JsonValue line; // the line that reported the send; empty if the message has an id
+        Signature signature{}; // of the line that reported the send
     };
-    using Queue = std::deque<InFlight>;
+    using Queue = std::vector<InFlight>;
 
-    std::optional<InFlight> take_matching_send(const Fields& line, const TraceNames& names);
+    std::optional<InFlight> take_matching_send(const Fields& line, const Signature& signature, const TraceNames& names);
 
     raft::Message read_message(const Fields& line, raft::NodeId from, const std::vector<TraceNode>& nodes,
                                TraceCluster& cluster);
 
     std::map<std::string, Queue> in_flight_; // keyed by id, or by type and both nodes
-    std::vector<bool> is_complete_;          // one for each message so far
+    std::vector<sim::GivenFields> given_;    // one for each message so far
 };
 
 } // namespace file::inline abi

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 #include <type_traits>
 #include <utility>
 
@@ -80,7 +81,8 @@ std::optional<sim::Input> read_trace_input(std::string_view kind, const Fields& 
 
 // --- Reading lines ---
 
-constexpr std::size_t kMaxEvents = 300'000;
+// How long a majority has been connected at the event "end", unless its line says so.
+constexpr sim::Time kDefaultCalm = 3 * sim::kSecond;
 
 // Returns whether an imported trace ignores this kind of event. These are the scenario header, client events, disk
 // events, and all inputs except those for processes and links.
@@ -122,13 +124,6 @@ bool is_leader_report(std::optional<raft::NodeEventKind> kind) {
 bool changes_log(std::optional<raft::NodeEventKind> kind) {
     using enum raft::NodeEventKind;
     return kind == AppendsRequest || kind == AppendsEntries || kind == RemovesConflict || kind == InstallsSnapshot;
-}
-
-// Many programs call the role "state". A logger may mean something else by that key, so it is not read as the role.
-bool has_leader_as_state(const Fields& line) {
-    if (line["role"].present() || !line["state"].present()) return false;
-    const auto* text = std::get_if<std::string>(&line["state"].value()->value);
-    return text != nullptr && normalize_name(*text) == "leader";
 }
 
 // A line that gives the term of the entry which it applies shows that no change of that entry is still to be reported.
@@ -206,20 +201,31 @@ std::uint64_t TraceReader::cause_of(const Fields& line) const {
 void TraceReader::add(raft::NodeId node, const Fields& line, auto payload) {
     if (line.as_field().problem().found()) return;
     const std::size_t events = count_events(payload);
-    trace_.events.push_back({.at = now_, .node = node, .cause = cause_of(line), .payload = std::move(payload)});
+    trace_.events.push_back({now_, node, cause_of(line), std::move(payload), event_count_ + 1, line_});
     if (line["n"].present() && events > 0) event_numbers_.try_emplace(line["n"].unsigned_integer(0), event_count_ + 1);
     event_count_ += events;
 }
 
-void TraceReader::read_line(const Fields& line) {
+void TraceReader::read_line(TraceLines::Line& line, FirstProblem& problem) {
+    line_ = static_cast<std::uint32_t>(line.source.begin.line);
+    if (auto* object = std::get_if<JsonValue::Object>(&line.value.value))
+        keys_.normalize(*object, cluster_.names, line_);
+    const Fields fields(Field(&line.value, "", problem, KeyMatching::Exact));
+    if (!problem.found()) read_event(fields);
+    if (trace_.events.size() <= kMaxTraceEvents) return;
+    const Problem excess = too_many_events(line_);
+    problem.add(excess.location, excess.message);
+}
+
+void TraceReader::read_event(const Fields& line) {
     const Field event = line["event"];
     const std::string kind = event.present() ? event.name("an event's name") : "state";
     if (kind == sim::kDiskWritten && line["node"].present()) {
         if (const auto node = cluster_.names.find(*line["node"].value()))
             nodes_[*node].read_disk_write(line, cluster_.names);
     }
-    if (is_ignored_event(kind)) return;
-    keys_.inspect(*line.as_field().value());
+    const bool is_frequent = kind == "state" || kind.starts_with("message_");
+    if (!is_frequent && is_ignored_event(kind)) return;
     advance_time(line["at"]);
     if (kind == "message_sent") {
         read_send(line);
@@ -227,13 +233,13 @@ void TraceReader::read_line(const Fields& line) {
         read_delivery_or_loss(line, kind == "message_lost");
     } else if (kind == "timer_fires") {
         read_timer(line);
-    } else if (const auto input = read_trace_input(kind, line, cluster_.names)) {
+    } else if (kind == "end") {
+        read_end(line);
+    } else if (const auto input = is_frequent ? std::nullopt : read_trace_input(kind, line, cluster_.names)) {
         add_input(*input, line);
     } else {
         read_node_event(kind, line);
     }
-    if (trace_.events.size() <= kMaxEvents) return;
-    event.problem().add("", "too many events, expected at most " + std::to_string(kMaxEvents));
 }
 
 void TraceReader::read_send(const Fields& line) {
@@ -262,6 +268,13 @@ void TraceReader::read_delivery_or_loss(const Fields& line, bool lost) {
         if (!received.entries.empty()) deliveries_[event_count_ + 1] = received;
     }
     add(message.to, line, std::move(end));
+}
+
+void TraceReader::read_end(const Fields& line) {
+    // A stuck cluster may write nothing, so only this line can say how long it has been stuck.
+    if (!line["at"].present()) return line["at"].reject("the time at which the trace ends");
+    const Field calm = line["calm"];
+    trace_.ends.push_back({now_, calm.present() ? calm.time(sim::kMillisecond, sim::kLatest) : kDefaultCalm, line_});
 }
 
 void TraceReader::read_timer(const Fields& line) {
@@ -300,6 +313,7 @@ void TraceReader::add_input(const sim::Input& input, const Fields& line) {
 
 void TraceReader::read_node_event(const std::string& kind, const Fields& line) {
     const auto event_kind = raft::value_named<raft::NodeEventKind>(raft::kNodeEventNames, kind);
+    if (kind == "cluster") return line["event"].reject("it only in the first line, because a trace holds one run");
     if (!event_kind && kind != "state") {
         return line["event"].reject(
             "\"state\", \"becomes_leader\", \"message_sent\" or another that docs/events.md names");
@@ -321,15 +335,12 @@ void TraceReader::read_node_event(const std::string& kind, const Fields& line) {
     }
     std::vector<sim::ImportedStep::ReportedEvent> node_events = node.apply_line(line, event_kind, nodes_, cluster_);
     node.track_unlisted_commits(line, event_kind, now_);
-    if (!event_kind && node.node().role != raft::Role::Leader && has_leader_as_state(line))
-        trace_.has_unread_leader = true;
     if (was_commit_assumed && node.node().commit_index < before.commit_index)
         correct_assumption(id, &raft::Node::commit_index, line);
     if (was_applied_assumed && node.node().last_applied < before.last_applied)
         correct_assumption(id, &raft::Node::last_applied, line);
     trace_.known_from.at(id) = std::min(trace_.known_from.at(id), now_);
     const std::uint64_t first_event = node_events.empty() ? 0 : event_count_ + 1; // events are numbered from 1
-    mark_doubtful_order(id, line, first_event);
     if (line["term"].present()) trace_.term_known_from.at(id) = std::min(trace_.term_known_from.at(id), now_);
     trace_.complete_until.at(id) = std::max(trace_.complete_until.at(id), now_ - sim::kMaxClockSkew);
     if (line["log"].present() || changes_log(event_kind) || confirms_log(event_kind, line, node.node())) {
@@ -342,8 +353,45 @@ void TraceReader::read_node_event(const std::string& kind, const Fields& line) {
         backfill_first_log(node.node());
     if (line["log"].present() && node.node().commit_index > node.node().log.last_index())
         trace_.short_logs.emplace_back(now_, id);
-    if (node_events.empty() && node.node() == before) return;
-    add_step(id, line, std::move(node_events));
+    const bool has_step = !node_events.empty() || node.node() != before;
+    if (has_step) add_step(id, line, std::move(node_events));
+    if (!line.as_field().problem().found()) add_report(id, line, event_kind, has_step);
+    mark_doubtful_order(id, line, first_event);
+}
+
+void TraceReader::add_report(raft::NodeId id, const Fields& line, std::optional<raft::NodeEventKind> kind,
+                             bool has_step) {
+    using enum raft::NodeEventKind;
+    const raft::Node& node = nodes_[id].node();
+    std::optional<std::size_t>& state = last_states_.at(id);
+    if (!has_step && (!state || trace_.states[*state] != node)) {
+        state = trace_.states.size();
+        trace_.states.push_back(node);
+    }
+    const auto has = [&line](std::string_view key) { return line[key].present(); };
+    sim::StateReport report{
+        .at = now_,
+        .state_index = *state,
+        .position = trace_.events.size() - (has_step ? 1 : 0),
+        .line = line_,
+        .has_step = has_step,
+        .is_late = written_time_ < previous_lines_.at(id).time,
+        .gives_term = has("term"),
+        .gives_role =
+            has("role") || kind == StartsElection || kind == BecomesLeader || kind == AdoptsTerm || kind == StepsDown,
+        .gives_vote = has("voted_for") || kind == StartsElection || kind == GrantsVote || kind == ErasesVote,
+        .gives_log = has("log") || changes_log(kind),
+        .gives_commit = has("commit") || kind == Commits || kind == LearnsCommit,
+        .gives_members = has("members") || kind == UsesMembers,
+        .installs_snapshot = kind == InstallsSnapshot && !has("log")};
+    if (kind == MatchAdvances) report.gives_match.insert(cluster_.names.node_or_nobody(line["peer"]));
+    if (has("match")) {
+        const Fields match(line["match"]);
+        for (raft::NodeId peer = 0; peer < nodes_.size(); ++peer) {
+            if (match[cluster_.names.all()[peer]].present()) report.gives_match.insert(peer);
+        }
+    }
+    trace_.state_reports.at(id).push_back(report);
 }
 
 // What others say about a node is used only until the node reports its own state.
@@ -431,6 +479,7 @@ void TraceReader::add_step(raft::NodeId id, const Fields& line,
     trace_.known_from.at(id) = std::min(trace_.known_from.at(id), now_);
     if (node.current_term > 0) trace_.term_known_from.at(id) = std::min(trace_.term_known_from.at(id), now_);
     if (trace_.states.empty() || trace_.states.back() != node) trace_.states.push_back(node);
+    last_states_.at(id) = trace_.states.size() - 1;
     add(id, line, sim::ImportedStep{.state_index = trace_.states.size() - 1, .node_events = std::move(node_events)});
 }
 
@@ -465,20 +514,24 @@ void TraceReader::record_reported_entries(const raft::Node& node) {
 
 void TraceReader::note_ignored_keys() {
     std::vector<sim::TraceSource::Note>& notes = trace_.source.notes;
-    const auto synonym = trace_.has_unread_leader ? MisspeltKey{"state", "role"} : keys_.synonym();
-    if (const auto& key = keys_.misspelt() ? keys_.misspelt() : synonym; key && key->meant != "op") {
-        const std::vector names{printable(key->written), std::string(key->meant)};
-        notes.push_back(
-            {"misspelt_key", "the key \"" + names[0] + "\" is ignored; it may be meant as \"" + names[1] + '"', names});
+    const sim::UnreadKeys& unread = trace_.unread_keys = keys_.unread();
+    const auto add_note = [&notes](const std::string& written, const std::string& meant) {
+        notes.push_back({"misspelt_key",
+                         "the key \"" + written + "\" is ignored; it may be meant as \"" + meant + '"',
+                         {written, meant}});
+    };
+    if (unread.misspelt) {
+        add_note(unread.misspelt->written, unread.misspelt->meant);
+    } else if (!unread.entries.empty() && cluster_.nodes_with_log.empty()) {
+        add_note(unread.entries, "log");
+    } else if (const auto& ignored = keys_.ignored()) {
+        add_note(ignored->first, ignored->second);
     }
-    if (const auto key = keys_.key_of_unread_commands()) {
-        trace_.has_unread_commands = true;
-        const std::string name = printable(*key);
-        notes.push_back(
-            {"unread_commands",
-             "the key \"" + name + "\" of entries is ignored; commands are compared only if they are under \"op\"",
-             {name}});
-    }
+    if (unread.commands.empty()) return;
+    notes.push_back({"unread_commands",
+                     "the key \"" + unread.commands +
+                         "\" of entries is ignored; commands are compared only if they are under \"op\" or \"command\"",
+                     {unread.commands}});
 }
 
 // A trace does not record input groups, so they are guessed.
@@ -496,12 +549,15 @@ void TraceReader::guess_input_groups() {
     }
 }
 
-std::shared_ptr<const sim::ImportedTrace> TraceReader::finish(std::string text) {
+std::shared_ptr<const sim::ImportedTrace> TraceReader::finish(std::string text, sim::LineOrigins origins,
+                                                              const SkippedLines& skipped) {
     guess_input_groups();
     note_ignored_keys();
+    std::ranges::move(skipped.notes(), std::back_inserter(trace_.source.notes));
     trace_.text = std::move(text);
+    trace_.origins = std::move(origins);
     trace_.names = cluster_.names.all();
-    trace_.message_is_complete = messages_.take_complete_flags();
+    trace_.given_fields = messages_.take_given_fields();
     const raft::NodeSet all = raft::NodeSet::first(static_cast<int>(nodes_.size()));
     if (cluster_.reports_applied) cluster_.details.at(static_cast<std::size_t>(sim::Detail::Applied)) = all;
     if (values_are_known()) cluster_.details.at(static_cast<std::size_t>(sim::Detail::Value)) = all;

@@ -10,7 +10,8 @@
 #include <string_view>
 #include <vector>
 
-#include "raft/file/import/misspelt_keys.h"
+#include "raft/file/import/trace_keys.h"
+#include "raft/file/import/trace_lines.h"
 #include "raft/file/import/trace_messages.h"
 #include "raft/file/import/trace_names.h"
 #include "raft/file/import/trace_node.h"
@@ -39,24 +40,28 @@ class TraceReader {
     void set_inferred_nodes(raft::NodeSet nodes) { inferred_nodes_ = nodes; }
     const TraceNames& names() const { return cluster_.names; }
 
-    // Reads the next event. Problems are recorded through its fields; after a problem, no further line may be read.
-    void read_line(const Fields& line);
+    // Reads the next event, and rewrites its keys. After a problem, no further line may be read.
+    void read_line(TraceLines::Line& line, FirstProblem& problem);
 
     const raft::Options& options() const { return nodes_.front().node().options; }
     sim::Time now() const { return now_; }
 
     // Call after the last line. `text` is the text of all lines.
-    std::shared_ptr<const sim::ImportedTrace> finish(std::string text);
+    std::shared_ptr<const sim::ImportedTrace> finish(std::string text, sim::LineOrigins origins,
+                                                     const SkippedLines& skipped);
 
   private:
+    void read_event(const Fields& line);
     void advance_time(const Field& at);
     std::uint64_t cause_of(const Fields& line) const;
     void read_send(const Fields& line);
     void read_delivery_or_loss(const Fields& line, bool lost);
+    void read_end(const Fields& line);
     void read_timer(const Fields& line);
     void add_input(const sim::Input& input, const Fields& line);
     void read_node_event(const std::string& kind, const Fields& line);
     void read_leader_report(raft::NodeId leader, raft::NodeEventKind kind, const Fields& line);
+    void add_report(raft::NodeId node, const Fields& line, std::optional<raft::NodeEventKind> kind, bool has_step);
     void mark_doubtful_order(raft::NodeId node, const Fields& line, std::uint64_t first_event);
     void set_silent(raft::NodeId node, bool is_silent, const Fields& line);
     void add(raft::NodeId node, const Fields& line, auto payload);
@@ -81,7 +86,9 @@ class TraceReader {
     raft::NodeSet inferred_nodes_;
     TraceMessages messages_;
     std::map<std::uint64_t, ReceivedEntries> deliveries_; // by event number; a paused node handles them later
-    KeyInspector keys_;
+    TraceKeys keys_;
+    std::uint32_t line_ = 0;                                              // of the current event
+    std::array<std::optional<std::size_t>, raft::kMaxNodes> last_states_; // of each node, in trace_.states
     sim::ImportedTrace trace_;
     std::optional<sim::Time> start_time_; // the start time on the trace's clock
     std::array<PreviousLine, raft::kMaxNodes> previous_lines_{};

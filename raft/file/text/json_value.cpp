@@ -189,7 +189,12 @@ class TreeBuilder {
     bool string(std::string& value) { return add({std::move(value)}); }
     bool binary(nlohmann::json::binary_t&) { return false; }
 
-    bool start_object(std::size_t) { return open({JsonValue::Object{}}); }
+    bool start_object(std::size_t) {
+        // A trace has millions of objects, and would spend much of its time in growing them.
+        JsonValue::Object object;
+        object.reserve(open_containers_.empty() ? 16 : 2);
+        return open({std::move(object)});
+    }
     bool start_array(std::size_t) { return open({JsonValue::List{}}); }
     bool end_object() { return close(); }
     bool end_array() { return close(); }

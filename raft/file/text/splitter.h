@@ -35,6 +35,7 @@ class EventSplitter {
     explicit EventSplitter(std::string_view text);
 
     EventText next();
+    bool is_in_list() const { return is_list_; }
 
     // Returns whether the program was killed while writing `event`, so that its line is unterminated. `event` must be
     // the last result of next().

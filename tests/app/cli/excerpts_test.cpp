@@ -49,7 +49,8 @@ void expect_usable(const file::Scenario& scenario, const Log& log) {
             expect_explained(session, claim);
     }
     if (log.is_healthy) {
-        EXPECT_TRUE(session.history().violations().empty()) << raftarium::describe(session.history().verdict());
+        EXPECT_TRUE(session.history().violations().empty())
+            << raftarium::describe(session.history().verdict(), session.run().config());
     }
     app::PictureSubject subject{
         .name = "", .run = history::Run(scenario.config), .at = *scenario.until, .focus = {}, .narration = ""};

@@ -5,6 +5,7 @@
 
 #include "app/play/files/autosave.h"
 #include "app/play/files/open_document.h"
+#include "app/play/panel_data/caption_track.h"
 #include "app/play/text/event_list_text.h"
 #include "app/play/text/target_facts.h"
 #include "app/play/text/trace_text.h"
@@ -15,6 +16,7 @@
 #include "tests/app/interface.h"
 #include "tests/milliseconds.h"
 #include "tests/picture/scene_checks.h"
+#include "tests/raftarium/wrong_step_cases.h"
 #include "tests/source_folder.h"
 
 namespace {
@@ -47,6 +49,20 @@ TEST(ImportedTraceWindow, opens_and_plays_to_its_end) {
     EXPECT_FALSE(ui.session().playing()) << "the trace ends here";
     EXPECT_EQ(ui.session().now(), trace().until);
     EXPECT_TRUE(ui.session().settled());
+}
+
+TEST(ImportedTraceWindow, opens_at_the_first_wrong_step_and_says_what_check_says) {
+    Interface ui;
+    ui.apply(app::OpenPastedText{"=== RUN Test2A\n" + tests::trace_after_first_commit("B at=70 log=[]")});
+    ui.run_frames(3);
+    EXPECT_EQ(ui.session().now(), 70 * sim::kMillisecond);
+    const render::Catalog& english = app_tests::languages().get("en").catalog;
+    const app::Caption caption = app::CaptionTrack().update(
+        {.run = ui.session().run(), .world = ui.world(), .playback = app::CaptionTrack::Playback::Paused}, english);
+    EXPECT_EQ(caption.text, "B removed entry 1, although nothing conflicted with it.");
+    EXPECT_THAT(caption.note, testing::HasSubstr("AppendEntries step 3"));
+    for (const step_check::SlipInfo& slip : step_check::all_slips())
+        EXPECT_EQ(english.get("slip." + std::string(slip.id)), std::string(slip.sentence) + '.');
 }
 
 TEST(ImportedTraceWindow, log_opens_paused_with_its_whole_timeline_in_view) {

@@ -47,15 +47,25 @@ ComposedLog lab_log(sim::Random& random) {
     const auto tests = random.between(1, 4);
     const auto first_failed = random.between(1, 2 * tests); // if it is above `tests`, all pass
     ComposedLog log;
+    if (random.chance(25)) {
+        log.text =
+            "=== RUN Rivals\n001000 LEAD S0 T1 becomes leader\n001000 LEAD S1 T1 becomes leader\n--- PASS\n"
+            "=== RUN Sound\n001000 LEAD S0 T1 becomes leader\n--- FAIL\n";
+        log.notes = {{"unpassed_test", {"2"}}, {"rival_leaders", {"1", "S0, S1"}}};
+        return log;
+    }
     for (int test = 1; test <= tests; ++test) {
         const auto with_term = random.between(0, 3);
         const auto without_meaning = random.between(0, 6);
         log.text += fmt::format("=== RUN Test{}\n001000 LEAD S0 T1 becomes leader\n", test);
-        for (int line = 0; line < with_term + without_meaning; ++line)
+        // The other tests must pass the check, or one of them would be used instead.
+        const bool is_used = test == std::min(first_failed, tests);
+        if (!is_used) log.text += "002000 INFO S1 T1 ponders\n";
+        for (int line = 0; is_used && line < with_term + without_meaning; ++line)
             log.text += fmt::format("{:06} INFO S1 {}ponders\n", 2000 + line, line < with_term ? "T1 " : "");
         log.text += test >= first_failed ? "--- FAIL\n" : "--- PASS\n";
         // The import uses the first test that failed, or else the last test.
-        if (test != std::min(first_failed, tests)) continue;
+        if (!is_used) continue;
         log.notes["only_terms"] = {std::to_string(with_term)};
         log.notes["skipped"] = {std::to_string(without_meaning)};
         log.notes["mostly_skipped"] = {std::to_string(1 + with_term), std::to_string(1 + with_term + without_meaning)};
@@ -167,12 +177,16 @@ ComposedLog state_trace_with_restart(sim::Random& random) {
 }
 
 ComposedLog trace_with_unknown_keys(sim::Random& random) {
-    const std::string role = random.chance(50) ? "Role" : "rol";
-    const std::string command = random.chance(50) ? "cmd" : "payload";
-    return {fmt::format("{{\"event\": \"cluster\", \"nodes\": 3}}\n"
-                        R"({{"node": "A", "term": 1, "{}": "leader", "log": [{{"term": 1, "{}": 5}}]}})",
+    const std::string role = random.chance(50) ? "roel" : "rol";
+    const std::string command = random.chance(50) ? "data" : "payload";
+    return {fmt::format("starting\n{{\"event\": \"cluster\", \"nodes\": 3}}\n"
+                        R"({{"node": "A", "term": 1, "{}": "leader", "log": [{{"term": 1, "{}": 5}}]}})"
+                        "\n{{\"node\": ",
                         role, command),
-            {{"misspelt_key", {role, "role"}}, {"unread_commands", {command}}}};
+            {{"misspelt_key", {role, "role"}},
+             {"unread_commands", {command}},
+             {"without_json", {"1"}},
+             {"cut_off", {"4"}}}};
 }
 
 void check_import(Moment& moment, const file::Scenario& scenario, const TrueNotes& notes) {
@@ -303,6 +317,10 @@ const Registration kTraceNotes([](Registry& registry) {
                         is_true_note);
     registry.statement("trace.violated", [](const Phrase& said, const Context& context) {
         return names_finding(said, context.detail<Import>().verdict.violations);
+    });
+    registry.statement("trace.wrong_step", [](const Phrase& said, const Context& context) {
+        const std::vector<check::StepFinding>& steps = context.detail<Import>().verdict.steps.wrong_steps;
+        return !steps.empty() && steps.front().info().has_rule() == (said.phrase("name").key == "safety.wrong_step");
     });
     registry.statement("trace.undecided", [](const Phrase& said, const Context& context) {
         return names_finding(said, context.detail<Import>().verdict.suspicions);

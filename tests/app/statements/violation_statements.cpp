@@ -179,6 +179,10 @@ void add_verdicts(Registry& registry) {
                                        });
         });
     }
+    registry.statement("safety.wrong_step.broken", [](const Phrase&, const Context& context) {
+        return std::ranges::count(context.moment.session().history().wrong_steps(), context.world.now,
+                                  &check::StepFinding::at) > 0;
+    });
     registry.statement("safety.all_hold", [](const Phrase&, const Context& context) {
         return std::ranges::none_of(
             context.moment.session().history().first_violations(), [&](const check::Violation* violation) {

@@ -39,14 +39,15 @@ TEST(LateLines, commit_lacks_a_majority_only_if_the_followers_report_afterwards)
 }
 
 TEST(LateLines, are_at_most_a_second_late) {
-    const auto with_logs_at = [](const std::string& time) {
+    const auto with_logs_at = [](const std::string& time, const std::string& time_of_copy) {
         const std::string logs = R"({"at": T, "node": "C", "log": []} {"at": T, "node": "B", "log": [1]})";
         return status_after(Property::StoredByMajority,
                             {R"({"at": 10, "node": "A", "commit": 1})", replace_all(logs, "T", time),
-                             R"({"at": 3000, "node": "C", "log": [2]})"});
+                             replace_all(R"({"at": T, "node": "C", "log": [2]})", "T", time_of_copy)});
     };
-    EXPECT_EQ(with_logs_at("1000"), Holds);
-    EXPECT_EQ(with_logs_at("1100"), Violated);
+    EXPECT_EQ(with_logs_at("1000", "1005"), Holds);
+    EXPECT_EQ(with_logs_at("1000", "3000"), Unknown);
+    EXPECT_EQ(with_logs_at("1100", "3000"), Violated);
 }
 
 TEST(LateLines, do_not_excuse_the_removal_of_a_committed_entry) {

@@ -245,7 +245,7 @@ TEST(ImportedTrace, error_names_the_line_and_what_was_expected) {
         "line 4: node: is 1, expected one of the nodes A, B, C; the first line may name them: \"nodes\": [1, 2, 3]");
     EXPECT_EQ(error_for("{ \"term\": 2 }"), "line 4: node: is missing, expected one of the nodes A, B, C");
     EXPECT_THAT(error_for(R"({ "node" "A" })"), StartsWith("line 4, column "));
-    EXPECT_EQ(error_for("7"), "line 4: is 7, expected an object");
+    EXPECT_EQ(error_for(R"([{"term": 7}])"), "line 4: is a list, expected an object");
     EXPECT_THAT(error_for(R"({ "node": "A", "event": "wins" })"), StartsWith("line 4: event: is \"wins\", expected "));
     EXPECT_THAT(error_for(R"({ "node": "A", "event": "becomes_leader" })"), StartsWith("line 4: term: is missing"));
     EXPECT_THAT(error_for(R"({ "node": "A", "event": "grants_vote" })"), StartsWith("line 4: peer: is missing"));

@@ -72,10 +72,13 @@ NewRun new_run(const Workspace& workspace, const file::Scenario& scenario, const
     const auto screen = std::make_shared<RunScreen>(
         workspace, std::move(document), item != nullptr ? item : workspace.course.find(item_key(kScenarioKind, id)));
     NewRun run{screen, {PushScreen{screen}}};
-    // A sample of the course plays. Of their own log, users first want to know when something happened, and how it
-    // ended.
-    if (!sim::Capabilities(scenario.config).can_simulate() && item == nullptr)
-        show_whole_trace(run, scenario.now.value_or(run.session().end()).at);
+    // A sample of the course plays. Of their own log, users first want to know when something happened, and where it
+    // went wrong or else how it ended.
+    if (!sim::Capabilities(scenario.config).can_simulate() && item == nullptr) {
+        const std::vector<check::StepFinding>& wrong_steps = run.session().history().wrong_steps();
+        const sim::Time first_look = wrong_steps.empty() ? run.session().end() : wrong_steps.front().at;
+        show_whole_trace(run, scenario.now.value_or(first_look).at);
+    }
     return run;
 }
 

@@ -13,6 +13,7 @@
 #include "app/play/text/rule_reason_text.h"
 #include "app/play/text/safety_text.h"
 #include "app/play/text/trace_text.h"
+#include "app/play/text/wrong_step_text.h"
 #include "app/play/ui/shared/evidence_widgets.h"
 #include "app/play/ui/shared/safety_summary.h"
 #include "app/play/ui/shared/scene_view.h"
@@ -210,6 +211,27 @@ void other_violations(const Style& style, const RunContext& context, Actions& ac
     }
 }
 
+void wrong_steps_section(const Style& style, const RunContext& context, const check::Verdict& verdict,
+                         Actions& actions) {
+    for (const check::StepFinding& finding : verdict.steps.wrong_steps) {
+        {
+            const TextStyle text_style(style, kNormal, render::Weight::SemiBold);
+            text_colored("✗ " + name_of(finding, style.catalog), style.theme.trouble_text);
+        }
+        ImGui::Indent(style.em * kIndent);
+        fact_button(style, "slip_" + std::string(finding.info().id),
+                    fact_of(1, sentence_of(finding, style.catalog), {finding.at, finding.step.node, 0},
+                            context.session.history()),
+                    actions);
+        if (finding.info().has_rule()) {
+            const TextStyle text_style(style, kSmall);
+            text_wrapped(broken_rule_text(finding, style.catalog), style.theme.muted_text);
+        }
+        ImGui::Unindent(style.em * kIndent);
+        ImGui::Dummy({0, style.em * 0.45F});
+    }
+}
+
 // Draws one of the five properties of Figure 3.
 void property_section(const Style& style, const RunContext& context, const check::Verdict& verdict, Property property,
                       Actions& actions) {
@@ -253,6 +275,7 @@ void safety_tab(const Style& style, const RunContext& context, Actions& actions)
     const check::Status clients = verdict.linearizability;
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {style.em * 0.4F, style.em * 0.2F});
     // Violations come first, because the tab may be taller than the window.
+    wrong_steps_section(style, context, verdict, actions);
     const bool clients_first = clients == check::Status::Violated;
     if (clients_first) linearizability_section(style, context, clients, actions);
     for (const bool violated : {true, false}) {

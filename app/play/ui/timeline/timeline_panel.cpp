@@ -8,6 +8,7 @@
 #include "app/framework/ui/widgets.h"
 #include "app/play/panel_data/why_data.h"
 #include "app/play/text/safety_text.h"
+#include "app/play/text/wrong_step_text.h"
 #include "app/play/ui/shared/context_menus.h"
 #include "app/play/ui/shared/fact_table.h"
 #include "app/play/ui/shared/scene_view.h"
@@ -153,14 +154,18 @@ std::span<const render::Occurrence> occurrences_of(const RunContext& context) {
 // The times when a property was first violated. Violations at the same time are one alarm with several names.
 std::vector<render::Alarm> alarms_of(const Style& style, const Session& session) {
     std::vector<render::Alarm> alarms;
-    for (const check::Violation* violation : session.history().first_violations()) {
-        const std::string name(style.text("safety." + std::string(check::id_of(*violation))));
-        if (!alarms.empty() && alarms.back().at == violation->at) {
-            alarms.back().label += " · ✗ " + name;
+    const auto add = [&alarms](sim::Time at, const std::string& name) {
+        const auto next = std::ranges::lower_bound(alarms, at, {}, &render::Alarm::at);
+        if (next == alarms.end() || next->at != at) {
+            alarms.insert(next, {at, "✗ " + name});
         } else {
-            alarms.push_back({violation->at, "✗ " + name});
+            next->label += " · ✗ " + name;
         }
-    }
+    };
+    if (const auto& wrong_steps = session.history().wrong_steps(); !wrong_steps.empty())
+        add(wrong_steps.front().at, name_of(wrong_steps.front(), style.catalog));
+    for (const check::Violation* violation : session.history().first_violations())
+        add(violation->at, std::string(style.text("safety." + std::string(check::id_of(*violation)))));
     if (const why::WrongAnswer* wrong = session.wrong_answer())
         alarms.push_back({wrong->answer.at, "✗ " + name_of(*wrong, style.catalog)});
     return alarms;

@@ -1,0 +1,211 @@
+#include "raft/check/trace_progress.h"
+
+#include <algorithm>
+#include <optional>
+
+#include "raft/sim/cuts.h"
+#include "raft/sim/disk_check.h"
+
+namespace check::inline abi::detail {
+namespace {
+
+std::uint64_t whole_milliseconds(sim::Time duration) {
+    return static_cast<std::uint64_t>(duration / sim::kMillisecond);
+}
+
+class ProgressWalk {
+  public:
+    ProgressWalk(const sim::ImportedTrace& trace, bool judges_timers) : trace_(trace), nodes_(trace.names.size()) {
+        auto end = trace.ends.begin();
+        for (const sim::ImportedEvent& event : trace.events) {
+            for (; end != trace.ends.end() && end->at < event.at; ++end)
+                judge_end(*end);
+            std::visit([&](const auto& payload) { follow(event, payload); }, event.payload);
+        }
+        for (; end != trace.ends.end(); ++end)
+            judge_end(*end);
+        if (judges_timers) judge_timers();
+    }
+
+    const std::vector<StepFinding>& findings() const { return findings_; }
+
+  private:
+    struct Node {
+        const raft::Node* state = nullptr; // null: not reported since its start
+        bool is_running = true;
+        sim::Time timer_since = 0;
+        // A leader's log ends, each with the time from which its log has been that long.
+        std::vector<std::pair<raft::Index, sim::Time>> appends;
+
+        bool leads() const { return is_running && state != nullptr && state->role == raft::Role::Leader; }
+    };
+
+    void follow(const sim::ImportedEvent& event, const sim::ImportedStep& step) {
+        Node& node = nodes_[event.node];
+        const raft::Node& after = trace_.states[step.state_index];
+        const raft::Node* before = node.state;
+        const bool is_new_term = before == nullptr || before->current_term != after.current_term;
+        const bool is_new_role = before == nullptr || before->role != after.role;
+        const bool votes = after.voted_for != raft::kNobody && (is_new_term || before->voted_for != after.voted_for);
+        if (before != nullptr && after.role == raft::Role::Candidate && is_new_term)
+            waits_.push_back(event.at - node.timer_since);
+        if (is_new_role || votes || before->configuration != after.configuration) restart_timer(event.node, event);
+        if (is_new_term || is_new_role) node.appends.clear();
+        node.state = &after;
+        if (node.leads() && (node.appends.empty() || node.appends.back().first < after.log.last_index()))
+            node.appends.emplace_back(after.log.last_index(), event.at);
+        if (is_new_term || is_new_role) update_leader(event.at);
+    }
+
+    void follow(const sim::ImportedEvent& event, const sim::ImportedSend& send) {
+        messages_.push_back(&send.message);
+        has_sends_ = true;
+        if (!raft::is_reply(send.message.body)) restart_timer(event.node, event); // it leads, or it campaigns
+    }
+
+    void follow(const sim::ImportedEvent& event, const sim::ImportedMessageEnd& end) {
+        if (end.unreported.from != raft::kNobody) messages_.push_back(&end.unreported);
+        const raft::Message& message = *messages_[end.message - 1];
+        const bool is_from_leader = std::holds_alternative<raft::AppendEntries>(message.body) ||
+                                    std::holds_alternative<raft::InstallSnapshot>(message.body);
+        if (!is_from_leader) return;
+        const Node& node = nodes_[event.node];
+        if (!end.lost && !node.leads() && (node.state == nullptr || message.term >= node.state->current_term))
+            restart_timer(event.node, event);
+    }
+
+    void follow(const sim::ImportedEvent&, const sim::ImportedTimer&) {}
+
+    void follow(const sim::ImportedEvent& event, const sim::ImportedInput& imported) {
+        const sim::Input& input = imported.input;
+        last_fault_ = event.at;
+        if (const auto cuts = sim::cuts_after(cuts_, static_cast<int>(nodes_.size()), input)) {
+            cuts_ = *cuts;
+        } else {
+            Node& node = nodes_[event.node];
+            const bool keeps_state =
+                std::holds_alternative<sim::Pause>(input) || std::holds_alternative<sim::Resume>(input);
+            if (!keeps_state) node.state = nullptr;
+            node.is_running = std::holds_alternative<sim::Restart>(input) || std::holds_alternative<sim::Resume>(input);
+            node.timer_since = event.at;
+        }
+        update_leader(event.at);
+    }
+
+    // --- The event "end" ---
+
+    // Returns whether the node reaches a majority that has not moved on to a term above this one.
+    bool has_majority(raft::NodeId id, raft::Term term) const {
+        raft::NodeSet reached;
+        for (raft::NodeId peer = 0; peer < nodes_.size(); ++peer) {
+            const Node& node = nodes_[peer];
+            const bool has_moved_on = node.state != nullptr && node.state->current_term > term;
+            if (node.is_running && !has_moved_on && !cuts_[id][peer] && !cuts_[peer][id]) reached.insert(peer);
+        }
+        return nodes_[id].is_running && nodes_[id].state != nullptr &&
+               nodes_[id].state->configuration.quorum(reached).is_reached();
+    }
+
+    void update_leader(sim::Time at) {
+        if (leader_) leaderless_since_ = at;
+        leader_.reset();
+        for (raft::NodeId id = 0; id < nodes_.size(); ++id) {
+            if (nodes_[id].leads() && has_majority(id, nodes_[id].state->current_term)) leader_ = id;
+        }
+    }
+
+    void judge_end(const sim::TraceEnd& end) {
+        using step_check::Slip;
+        const auto add = [&](step_check::WrongStep step, sim::Time since) {
+            step.duration = whole_milliseconds(end.at - since);
+            findings_.push_back({.step = step, .at = end.at, .line = end.line});
+        };
+        const sim::Time calm_since = last_fault_.value_or(0);
+        if (last_fault_ && end.at - calm_since < end.calm) return add({.slip = Slip::EarlyEnd}, calm_since);
+        if (!leader_) {
+            bool is_connected = false;
+            for (raft::NodeId id = 0; id < nodes_.size(); ++id) {
+                // A node that does not report its role may be the leader.
+                if (nodes_[id].is_running &&
+                    std::ranges::none_of(trace_.state_reports.at(id), &sim::StateReport::gives_role))
+                    return;
+                is_connected = is_connected || has_majority(id, sim::kMaxTerm);
+            }
+            if (!is_connected) return add({.slip = Slip::EndWithoutMajority}, calm_since);
+            // An election may be under way at any moment, so a short time without a leader means nothing.
+            if (end.at - leaderless_since_ < end.calm) return;
+            const bool is_since_fault = last_fault_ && leaderless_since_ <= calm_since;
+            return add({.slip = is_since_fault ? Slip::NoLeaderSinceFault : Slip::NoLeader},
+                       std::max(calm_since, leaderless_since_));
+        }
+        const Node& node = nodes_[*leader_];
+        const raft::Node& leader = *node.state;
+        if (!trace_.nodes_reporting(sim::Detail::Commit).contains(leader.id)) return;
+        for (const auto& [index, at] : node.appends) {
+            if (index <= leader.commit_index ||
+                leader.log.term_at(std::min(index, leader.log.last_index())) != leader.current_term)
+                continue;
+            if (end.at - at < end.calm) return;
+            return add({.slip = Slip::NotCommitted, .node = leader.id, .term = leader.current_term, .index = index},
+                       std::max(at, calm_since));
+        }
+    }
+
+    // --- Timers ---
+
+    // A leader's timer restarts when it sends, and another node's when it hears a leader, votes or campaigns.
+    void restart_timer(raft::NodeId id, const sim::ImportedEvent& event) {
+        Node& node = nodes_[id];
+        const sim::Time duration = event.at - std::exchange(node.timer_since, event.at);
+        if (node.state == nullptr || !node.is_running || !node.state->configuration.contains(id)) return;
+        if (node.state->configuration.members.size() < 2) return;
+        std::optional<StepFinding>& longest = node.leads() ? longest_silence_ : longest_wait_;
+        if (longest && longest->step.duration >= whole_milliseconds(duration)) return;
+        longest = {.step = {.slip = node.leads() ? step_check::Slip::LongSilence : step_check::Slip::LongWait,
+                            .node = id,
+                            .term = node.state->current_term,
+                            .duration = whole_milliseconds(duration)},
+                   .at = event.at,
+                   .line = event.line};
+    }
+
+    // A trace does not say what its timeouts are, so the measure is the median wait before an election.
+    void judge_timers() {
+        for (raft::NodeId id = 0; id < nodes_.size(); ++id)
+            restart_timer(id, trace_.events.back());
+        constexpr std::size_t kMinWaits = 5;
+        sim::Time usual = 2 * sim::kSecond;
+        if (waits_.size() >= kMinWaits) {
+            const auto middle = waits_.begin() + static_cast<std::ptrdiff_t>(waits_.size() / 2);
+            std::ranges::nth_element(waits_, middle);
+            // With Pre-Vote an election follows a request at once, which says nothing about timeouts.
+            if (*middle >= 100 * sim::kMillisecond) usual = *middle;
+        }
+        if (longest_wait_ && longest_wait_->step.duration > whole_milliseconds(3 * usual))
+            findings_.push_back(*longest_wait_);
+        if (has_sends_ && longest_silence_ && longest_silence_->step.duration > whole_milliseconds(usual))
+            findings_.push_back(*longest_silence_);
+    }
+
+    const sim::ImportedTrace& trace_;
+    std::vector<Node> nodes_;
+    std::vector<const raft::Message*> messages_; // by id - 1
+    bool has_sends_ = false;
+    sim::Cuts cuts_{};
+    std::optional<sim::Time> last_fault_; // or repair
+    std::optional<raft::NodeId> leader_;
+    sim::Time leaderless_since_ = 0;
+    std::vector<sim::Time> waits_; // that have ended in an election
+    std::optional<StepFinding> longest_wait_;
+    std::optional<StepFinding> longest_silence_;
+    std::vector<StepFinding> findings_;
+};
+
+} // namespace
+
+std::vector<StepFinding> judge_progress(const sim::ImportedTrace& trace, bool has_all_heartbeats) {
+    if (trace.ends.empty() && !has_all_heartbeats) return {};
+    return ProgressWalk(trace, has_all_heartbeats).findings();
+}
+
+} // namespace check::inline abi::detail

@@ -1,0 +1,138 @@
+// The judge of steps names what Figure 2 forbids, and accuses nothing that a correct program could have written.
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "raft/core/join.h"
+#include "raft/step_check/wrong_step.h"
+#include "raftarium/raftarium.h"
+#include "tests/raftarium/wrong_step_cases.h"
+
+namespace {
+
+using testing::HasSubstr;
+
+raftarium::Verdict verdict_after_first_commit(const std::string& script) {
+    return raftarium::judge_trace(tests::trace_after_first_commit(script));
+}
+
+TEST(WrongSteps, each_has_a_trace_that_names_it_first) {
+    const std::vector<tests::WrongStepCase> cases = tests::wrong_step_cases();
+    for (const step_check::SlipInfo& slip : step_check::all_slips()) {
+        const auto found = std::ranges::find(cases, slip.id, &tests::WrongStepCase::slip);
+        ASSERT_NE(found, cases.end()) << slip.id;
+        const raftarium::Verdict verdict = verdict_after_first_commit(found->script);
+        if (!slip.fails_check()) {
+            EXPECT_THAT(raft::join(verdict.warnings, "; "), HasSubstr(std::string(found->sentence))) << verdict.text;
+            continue;
+        }
+        if (verdict.violations.empty()) {
+            ADD_FAILURE() << slip.id << ": " << verdict.text;
+            continue;
+        }
+        const raftarium::Violation& first = verdict.violations.front();
+        EXPECT_THAT(first.text, HasSubstr(std::string(found->sentence)));
+        EXPECT_EQ(first.property, slip.has_rule() ? "wrong_step" : "no_progress");
+        EXPECT_EQ(first.rule, slip.has_rule() ? raft::info(slip.rule).id : "");
+    }
+}
+
+TEST(WrongSteps, come_with_their_line_and_before_the_property_that_they_break) {
+    const std::string trace = "starting\n" + tests::expand_trace_script(R"(event=cluster nodes=["alpha","bravo"]
+        node=alpha term=1 role=leader log=[1] commit=0; node=bravo term=1 role=follower log=[1] commit=0
+        node=alpha commit=1; node=bravo log=[])");
+    EXPECT_EQ(
+        raftarium::judge_trace(trace).text,
+        "violated: remove_conflicts at 4 ms (line 6, node bravo): bravo removed entry 1, although nothing conflicted "
+        "with it (AppendEntries, rule 3); stored_by_majority at 4 ms (line 6, node bravo): it removed entry 1, "
+        "which is committed");
+}
+
+TEST(WrongSteps, are_not_found_in_what_a_correct_program_may_write) {
+    const std::string b_asks =
+        "B term=2 role=candidate voted_for=B; B>C RequestVote term=2 last_log_index=1 last_log_term=1;";
+    const std::string b_leads = b_asks + R"(C term=2 voted_for=B; C>B RequestVoteReply term=2 vote_granted=true;
+                                            B role=leader commit=0 match={"A":0,"C":0};)";
+    const std::string sends_to_c = "A>C AppendEntries term=1 prev_log_index=0 prev_log_term=0 entries=[1];";
+    const std::string sends_second =
+        "A log=[1,1] commit=1; A>B AppendEntries term=1 prev_log_index=1 prev_log_term=1 entries=[1]; B log=[1,1];";
+    const std::vector<std::pair<std::string, std::string>> scripts{
+        {"nothing more", ""},
+        {"it refuses a fit candidate", b_asks + "C>B RequestVoteReply term=1 vote_granted=false"},
+        {"the reply is written before the state",
+         sends_to_c + "C>A AppendEntriesReply term=1 success=true match_index=1; C log=[1]"},
+        {"the reply is written after a later step",
+         sends_to_c + "C log=[1];" + b_asks + "C term=2; C>A AppendEntriesReply term=1 success=true match_index=1"},
+        {"requests are handled out of order",
+         b_asks + "A>C RequestVote term=1; C term=2 voted_for=B; C>B RequestVoteReply term=2 vote_granted=true"},
+        {"the reply has the term from before the request",
+         b_asks + "C term=2 voted_for=B; C>B RequestVoteReply term=1 vote_granted=true; B role=leader"},
+        {"deliveries are written after their effects",
+         "B term=2 role=candidate voted_for=B; C term=2 voted_for=B; B>C RequestVote term=2; B role=leader;"
+         "C>B RequestVoteReply term=2 vote_granted=true"},
+        {"the delivery has the time of its effect",
+         b_asks + "C term=2 voted_for=B; C-B RequestVoteReply term=2 vote_granted=true; B at=90 role=leader;"
+                  "C<B RequestVoteReply at=90 term=2 vote_granted=true"},
+        {"only the deliveries of replies are written after their effects",
+         b_asks + "C term=2 voted_for=B; C-B RequestVoteReply term=2 vote_granted=true; B at=90 role=leader;"
+                  "C<B RequestVoteReply at=90.1 term=2 vote_granted=true"},
+        {"the voter's clock is ahead, and its reply has the earlier term",
+         "B term=2 role=candidate voted_for=B; B-C RequestVote term=2; C<B RequestVoteReply term=1 vote_granted=true; "
+         "B role=leader;"
+         "B<C RequestVote term=2; C term=2 voted_for=B; C-B RequestVoteReply term=1 vote_granted=true"},
+        {"the follower's clock is ahead, and its reply has no index",
+         R"(A log=[1,1] commit=1; A-B AppendEntries term=1 prev_log_index=1 entries=[1]; B<A AppendEntriesReply term=1 success=true
+            A commit=2 match={"B":2,"C":0}; A<B AppendEntries term=1 prev_log_index=1 entries=[1]; B log=[1,1])"},
+        {"the term is written before the role",
+         b_asks + "B>A RequestVote term=2; A at=90 term=2 role=leader; A at=90 role=follower"},
+        {"the term is written before the vote",
+         "B at=90 role=candidate; B at=90 term=2 role=candidate voted_for=A; B at=90 voted_for=B"},
+        {"the reply has no index",
+         sends_second + R"(B>A AppendEntriesReply term=1 success=true; A commit=2 match={"B":2,"C":0})"},
+        {"match is reported later",
+         sends_second +
+             R"(B>A AppendEntriesReply term=1 success=true match_index=2; A commit=2; A match={"B":2,"C":0})"},
+        {"a rejection shows how far the logs agree",
+         sends_second + R"(B>A AppendEntriesReply term=1 success=false; A commit=2 match={"B":2,"C":0})"},
+        {"every server stores the old entry",
+         sends_to_c + "C log=[1];" + b_leads + R"(B>A AppendEntries term=2; A term=2; B>C AppendEntries term=2
+            A>B AppendEntriesReply term=2 success=true match_index=1; C>B AppendEntriesReply term=2 success=true match_index=1
+            B commit=1 match={"A":1,"C":1})"},
+        {"it removes early what its leader lacks",
+         "A log=[1,1];" + b_leads + "B>A AppendEntries term=2; A term=2 log=[1]"},
+        {"it tells a stale leader its term as etcd does",
+         b_asks + "C term=2; A>C AppendEntries term=1; C>A AppendEntriesReply term=2 success=true match_index=0"},
+        {"it notes the leader as its vote", b_leads + "B>A AppendEntries term=2; A term=2 voted_for=B"},
+        {"one line hides a whole leadership",
+         b_asks + "C term=2 voted_for=B; C>B RequestVoteReply term=2 vote_granted=true; B role=follower log=[1,2]; B-C "
+                  "AppendEntries term=2"},
+        {"a snapshot arrives unreported", "C snapshot=1 log=[] commit=1; A match={\"B\":1,\"C\":1}"},
+        {"it lowers its commit index by rule 5", "B commit=1 applied=1; B commit=0"},
+        {"a crash loses an entry that it has not acknowledged",
+         sends_to_c + "C log=[1]; event=kill node=C; event=restart node=C; C term=1 log=[]"},
+        {"an election is under way at the end", "B at=4900 term=2 role=candidate; A term=2; at=5000 event=end"},
+        {"the leader's entry is new at the end", "A at=4900 log=[1,1]; at=5000 event=end"},
+    };
+    for (const auto& [reason, script] : scripts) {
+        const raftarium::Verdict verdict = verdict_after_first_commit(script);
+        EXPECT_TRUE(verdict.passed()) << reason << ": " << verdict.text;
+    }
+}
+
+TEST(WrongSteps, are_found_in_states_alone) {
+    const auto first_rule = [](const std::string& script) {
+        const raftarium::Verdict verdict = raftarium::judge_trace(tests::expand_trace_script(
+            "event=cluster nodes=3; B term=1 role=follower log=[1] commit=0; C term=1 role=follower log=[] commit=0;"
+            "A term=2 role=leader log=[1] commit=0;" +
+            script + "; C at=1500"));
+        return verdict.violations.empty() ? "" : verdict.violations.front().rule;
+    };
+    EXPECT_EQ(first_rule("A commit=1; C log=[]; C term=2 log=[1]"), "commit_only_current_term");
+    EXPECT_EQ(first_rule("A commit=1; C term=2 log=[1]"), ""); // its copy may have been reported late
+    EXPECT_EQ(first_rule(R"(A log=[1,2] commit=2; A match={"B":1,"C":0})"), "commit_only_on_majority");
+    EXPECT_EQ(first_rule(R"(B term=2 log=[1,2]; A log=[1,2] commit=2; A match={"B":2,"C":0})"), "");
+    EXPECT_EQ(first_rule("C term=3 role=candidate; B term=3 voted_for=C"), "vote_only_if_up_to_date");
+    EXPECT_EQ(first_rule("C term=3 role=candidate; B term=3 voted_for=C; C log=[1]"), "");
+}
+
+} // namespace
