@@ -29,4 +29,4 @@ set_target_properties(raftarium_bench PROPERTIES EXCLUDE_FROM_ALL ON)
 # The engine alone, so that nothing of the window need be built.
 list(FILTER sources EXCLUDE REGEX "/(picture_bench|find_bench|setup_bench|frame_bench|window_bench|hour_bench|load_bench|lab_bench|homework_bench|demo_window)\\.cpp$")
 add_executable(engine_bench EXCLUDE_FROM_ALL ${sources})
-target_link_libraries(engine_bench PRIVATE raft_explore ${peers} benchmark::benchmark)
+target_link_libraries(engine_bench PRIVATE raft_raftarium ${peers} benchmark::benchmark)
