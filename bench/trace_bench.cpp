@@ -24,9 +24,10 @@ std::string replication_trace(std::size_t bytes, bool has_whole_logs) {
                      R"(", "voted_for": "A", "commit": )" + previous + ", " + listed + "}\n";
         };
         const auto add_message = [&](char from, char to, const std::string& fields) {
-            for (const std::string event : {"sent", "delivered"})
+            for (const std::string event : {"sent", "delivered"}) {
                 trace += R"({"event": "message_)" + event + R"(", "from": ")" + from + R"(", "to": ")" + to +
                          R"(", "term": 1, )" + fields + "}\n";
+            }
         };
         add_state('A', "leader");
         for (const char follower : {'B', 'C', 'D', 'E'}) {

@@ -171,6 +171,8 @@ void Monitor::observe(const sim::World& world, const sim::TraceEvent& event) {
 // longer matters. With SendWhileWriting, a leader may send entries before they are on its disk.
 [[gnu::noinline]] void Monitor::check_message(const sim::World& world, const sim::TraceEvent& event,
                                               const raft::Message& message) {
+    // Most other programs ask for pre-votes with the term that they would stand in, which is not theirs yet.
+    if (world.config.imported && raft::is_about_pre_vote(message.body)) return;
     NodeState& previous = states_[message.from];
     const raft::Disk& disk = world.servers[event.node].disk;
     if (message.term > previous.sent_term) {

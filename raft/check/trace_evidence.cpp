@@ -148,6 +148,48 @@ Evidence weigh_commit_beyond_log(const Violation& violation, const sim::World& w
     return lack == Evidence::Open && entry_exists ? Evidence::Overturned : lack;
 }
 
+bool arrives_by(const sim::ImportedSend& send, sim::Time time) {
+    return send.due <= time && !send.lost;
+}
+
+// Returns whether the violation is only the loss, in a crash, of a term or vote that no message had delivered by the
+// restart. A node may report a change before it stores it. Only a trace that has the votes' deliveries can show that.
+bool loses_nothing_promised(const Violation& violation, const sim::ImportedTrace& trace) {
+    const bool is_about_term = violation.property == Property::TermsOnlyGrow;
+    if (!is_about_term && violation.property != Property::OneVotePerTerm) return false;
+    const auto has_it = [&](const raft::Node& node) {
+        return is_about_term ? node.current_term > violation.term
+                             : node.current_term == violation.term && node.voted_for == violation.other;
+    };
+    const auto tells_it = [&](const raft::Message& message) {
+        if (raft::is_about_pre_vote(message.body)) return false;
+        if (is_about_term) return message.term > violation.term;
+        const auto* reply = std::get_if<raft::RequestVoteReply>(&message.body);
+        const bool tells_vote = reply != nullptr ? reply->vote_granted : !raft::is_reply(message.body);
+        return message.term == violation.term && tells_vote;
+    };
+    // Goes back from the line before the violation, through the restart, to where the node got the term or vote.
+    const auto next = std::ranges::upper_bound(trace.events, violation.event, {}, &sim::ImportedEvent::number);
+    std::optional<sim::Time> restart;
+    for (auto event = std::make_reverse_iterator(std::prev(next)); event != trace.events.rend(); ++event) {
+        if (event->node != violation.node) continue;
+        const auto* input = std::get_if<sim::ImportedInput>(&event->payload);
+        if (!restart && input != nullptr && std::holds_alternative<sim::Restart>(input->input)) restart = event->at;
+        const auto* send = std::get_if<sim::ImportedSend>(&event->payload);
+        if (restart && send != nullptr && arrives_by(*send, *restart) && tells_it(send->message)) return false;
+        const auto* step = std::get_if<sim::ImportedStep>(&event->payload);
+        if (step == nullptr) continue;
+        const raft::Node& state = trace.states[step->state_index];
+        if (!restart && (has_it(state) || state.current_term != violation.term)) return false;
+        if (restart && state.current_term < violation.term + (is_about_term ? 1 : 0)) break;
+    }
+    return restart && std::ranges::any_of(trace.events, [](const sim::ImportedEvent& event) {
+               const auto* send = std::get_if<sim::ImportedSend>(&event.payload);
+               return send != nullptr && std::holds_alternative<raft::RequestVoteReply>(send->message.body) &&
+                      arrives_by(*send, sim::kLatest);
+           });
+}
+
 } // namespace
 
 std::optional<MissingData> missing_data(Property property, const sim::Config& config) {
@@ -274,6 +316,7 @@ Evidence weigh(const Violation& violation, const sim::World& world,
     // What others say about a node may be out of date.
     if (violation.property == Property::TermsOnlyGrow && !sim::Capabilities(world).knows_state(violation.node))
         return Evidence::Overturned;
+    if (loses_nothing_promised(violation, *world.config.imported)) return Evidence::Overturned;
     const LogReports reports = reports_around(violation.event, violation.node, world);
     const bool is_doubtful = world.config.imported->doubtful_events.contains(violation.event);
     // A line that is out of order shows an older log, and not a removal.

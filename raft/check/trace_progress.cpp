@@ -47,7 +47,7 @@ class ProgressWalk {
         const bool is_new_term = before == nullptr || before->current_term != after.current_term;
         const bool is_new_role = before == nullptr || before->role != after.role;
         const bool votes = after.voted_for != raft::kNobody && (is_new_term || before->voted_for != after.voted_for);
-        if (before != nullptr && after.role == raft::Role::Candidate && is_new_term)
+        if (before != nullptr && after.role == raft::Role::Candidate && is_new_term && !has_pre_votes_)
             waits_.push_back(event.at - node.timer_since);
         if (is_new_role || votes || before->configuration != after.configuration) restart_timer(event.node, event);
         if (is_new_term || is_new_role) node.appends.clear();
@@ -60,6 +60,11 @@ class ProgressWalk {
     void follow(const sim::ImportedEvent& event, const sim::ImportedSend& send) {
         messages_.push_back(&send.message);
         has_sends_ = true;
+        // With Pre-Vote the timeout ends with a round of these requests, and an election follows them at once.
+        if (std::holds_alternative<raft::RequestPreVote>(send.message.body)) {
+            has_pre_votes_ = true;
+            waits_.push_back(event.at - nodes_[event.node].timer_since);
+        }
         if (!raft::is_reply(send.message.body)) restart_timer(event.node, event); // it leads, or it campaigns
     }
 
@@ -173,13 +178,15 @@ class ProgressWalk {
     void judge_timers() {
         for (raft::NodeId id = 0; id < nodes_.size(); ++id)
             restart_timer(id, trace_.events.back());
+        constexpr sim::Time kShortestTimeout =
+            20 * sim::kMillisecond; // a shorter wait lies within one round of requests
+        std::erase_if(waits_, [](sim::Time wait) { return wait < kShortestTimeout; });
         constexpr std::size_t kMinWaits = 5;
         sim::Time usual = 2 * sim::kSecond;
         if (waits_.size() >= kMinWaits) {
             const auto middle = waits_.begin() + static_cast<std::ptrdiff_t>(waits_.size() / 2);
             std::ranges::nth_element(waits_, middle);
-            // With Pre-Vote an election follows a request at once, which says nothing about timeouts.
-            if (*middle >= 100 * sim::kMillisecond) usual = *middle;
+            usual = *middle;
         }
         if (longest_wait_ && longest_wait_->step.duration > whole_milliseconds(3 * usual))
             findings_.push_back(*longest_wait_);
@@ -191,6 +198,7 @@ class ProgressWalk {
     std::vector<Node> nodes_;
     std::vector<const raft::Message*> messages_; // by id - 1
     bool has_sends_ = false;
+    bool has_pre_votes_ = false;
     sim::Cuts cuts_{};
     std::optional<sim::Time> last_fault_; // or repair
     std::optional<raft::NodeId> leader_;

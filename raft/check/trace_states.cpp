@@ -31,6 +31,11 @@ sim::Time end_time_of(const sim::ImportedTrace& trace) {
 ReportedStates::ReportedStates(const sim::ImportedTrace& trace, raft::NodeId node)
     : reports_(&trace.state_reports.at(node)) {
     const std::vector<std::size_t> changes = process_changes(trace, node);
+    for (const std::size_t position : changes) {
+        const sim::ImportedEvent& event = trace.events[position];
+        if (std::holds_alternative<sim::Restart>(std::get<sim::ImportedInput>(event.payload).input))
+            restarts_.emplace_back(position, event.at);
+    }
     const sim::Time end = end_time_of(trace);
     auto next_change = changes.begin();
     bool knows_term = false;
@@ -74,6 +79,11 @@ ReportedStates::ReportedStates(const sim::ImportedTrace& trace, raft::NodeId nod
     };
     reports_members_ = std::ranges::any_of(*reports_, &sim::StateReport::gives_members) &&
                        std::ranges::none_of(items_, has_members_entry);
+}
+
+sim::Time ReportedStates::next_restart(std::size_t position) const {
+    const auto next = std::ranges::upper_bound(restarts_, position, {}, &std::pair<std::size_t, sim::Time>::first);
+    return next == restarts_.end() ? sim::kNever : next->second;
 }
 
 void ReportedStates::link_later_reports() {

@@ -5,6 +5,7 @@
 #include <array>
 #include <cstddef>
 #include <limits>
+#include <utility>
 #include <vector>
 
 #include "raft/sim/imported_trace.h"
@@ -32,6 +33,9 @@ class ReportedStates {
     // Whether the node reports its members in lines of their own. Otherwise its configuration is inferred from entries,
     // or is that of the first line, and a snapshot or a removed entry may have changed it.
     bool reports_members() const { return reports_members_; }
+
+    // Returns when the node first restarts after this position among the trace's events, or kNever.
+    sim::Time next_restart(std::size_t position) const;
 
     // Returns a leader's matchIndex. A value that the line leaves out is taken from the next line that gives it.
     std::array<raft::Index, raft::kMaxNodes> match_by_then(std::size_t number) const;
@@ -70,6 +74,7 @@ class ReportedStates {
 
     const std::vector<sim::StateReport>* reports_;
     std::vector<Item> items_;
+    std::vector<std::pair<std::size_t, sim::Time>> restarts_; // with their positions
     bool reports_members_ = false;
 };
 

@@ -291,7 +291,9 @@ class TraceWalk {
                 add_finding({*wrong, event.at, event.number, event.line});
         }
         if (!is_copy) node.mailbox.answer(sent);
-        if (is_delivered(send) && !node.is_down) node.mailbox.promise(sent);
+        // A delivery after the restart may belong to a message of the new process that looks the same.
+        if (is_delivered(send) && !node.is_down && send.due <= states_[event.node].next_restart(position_))
+            node.mailbox.promise(sent);
     }
 
     // A program that writes its lines only when it saves its state does not show that a candidate has stepped down.

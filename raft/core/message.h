@@ -190,6 +190,10 @@ inline std::string_view name_of(const Body& body) {
     return kBodyNames[body.index()];
 }
 
+inline bool is_about_pre_vote(const Body& body) {
+    return std::holds_alternative<RequestPreVote>(body) || std::holds_alternative<RequestPreVoteReply>(body);
+}
+
 inline bool is_reply(const Body& body) {
     return is_replication_reply(body) || std::holds_alternative<RequestVoteReply>(body) ||
            std::holds_alternative<RequestPreVoteReply>(body) || std::holds_alternative<ClientReply>(body);

@@ -245,9 +245,10 @@ class StepJudge {
         const Term previous = after_.log->term_at(index - 1);
         return some_leader([&](Term term, const Log& log) {
             // The leader may have crashed after it had sent the entry, and before it reported it.
-            if (index > log.last_index())
+            if (index > log.last_index()) {
                 return entry.term == term &&
                        (!has_replication(term) || mailbox_.received_in(term).last_carried >= index);
+            }
             const Term leaders_previous = log.term_at(index - 1);
             return may_have(log, index, entry) &&
                    (previous == leaders_previous || previous == 0 || leaders_previous == 0);
@@ -398,11 +399,12 @@ class StepJudge {
         const Term term = known_term_at(after_.log, index);
         const Log* leader_log = facts(after_.term).leader_log;
         if (term != 0 && term < after_.term && leader_log != nullptr &&
-            !may_have(*leader_log, index, after_.log->at(index)))
+            !may_have(*leader_log, index, after_.log->at(index))) {
             return wrong({.slip = Slip::CommittedOtherEntry,
                           .peer = leader_of(after_.term),
                           .index = index,
                           .entry_term = term});
+        }
         // Some programs also pass on a commit index in other messages.
         if (index <= step_.committed || before_.term != after_.term || !has_replication(after_.term))
             return std::nullopt;

@@ -36,17 +36,12 @@ void add_to_term(const Letter& letter, Mailbox::ReceivedInTerm& term) {
     }
 }
 
-bool is_about_pre_vote(const raft::Body& body) {
-    return std::holds_alternative<raft::RequestPreVote>(body) ||
-           std::holds_alternative<raft::RequestPreVoteReply>(body);
-}
-
 } // namespace
 
 void Mailbox::receive(const Letter& letter, raft::Term receiver_term) {
     const raft::Message& message = letter.message;
     highest_term_ = std::max(highest_term_, message.term);
-    if (!raft::is_reply(message.body) && !is_about_pre_vote(message.body))
+    if (!raft::is_reply(message.body) && !raft::is_about_pre_vote(message.body))
         highest_requests_.at(message.from) = std::max(highest_requests_.at(message.from), message.term);
     add_to_term(letter, terms_[message.term]);
     if (letter.latest_term > message.term) {
@@ -68,7 +63,7 @@ void Mailbox::answer(const Letter& letter) {
 // Figure 2 asks a node to store its state before it responds. So a candidate may ask for votes while it still writes.
 void Mailbox::promise(const Letter& letter) {
     const raft::Message& message = letter.message;
-    if (std::holds_alternative<raft::RequestVote>(message.body) || is_about_pre_vote(message.body)) return;
+    if (std::holds_alternative<raft::RequestVote>(message.body) || raft::is_about_pre_vote(message.body)) return;
     if (message.term > promises_.term) promises_ = {.term = message.term};
     if (message.term < promises_.term || letter.latest_term > message.term) return;
     const auto* vote = std::get_if<raft::RequestVoteReply>(&message.body);

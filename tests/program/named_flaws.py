@@ -19,12 +19,13 @@ import unittest
 PROGRAM = str(pathlib.Path(sys.argv.pop(1)).resolve())
 LONG = int(os.environ.get("RAFTARIUM_LONG", "0"))
 
-# Each flaw with the rules that may name it, and a seed in which it acts.
+# Each flaw has a seed in which it acts, and a mistake also has the rules that may name it.
 DISABLED_RULES = {
-    "step_down_on_higher_term": 1, "vote_only_in_current_term": 1, "vote_once_per_term": 1, "vote_only_if_up_to_date": 1,
-    "count_only_current_votes": 20, "lead_with_majority": 1, "follow_leader_of_this_term": 1, "append_only_as_leader": 1,
-    "append_only_from_current_term": 1, "append_only_if_previous_matches": 1, "remove_conflicts": 1,
-    "count_only_current_replies": 13, "commit_only_on_majority": 1, "commit_only_current_term": 1,
+    "step_down_on_higher_term": 1, "vote_only_in_current_term": 1, "vote_once_per_term": 1,
+    "vote_only_if_up_to_date": 1, "count_only_current_votes": 20, "lead_with_majority": 1,
+    "follow_leader_of_this_term": 1, "append_only_as_leader": 1, "append_only_from_current_term": 1,
+    "append_only_if_previous_matches": 1, "remove_conflicts": 1, "count_only_current_replies": 13,
+    "commit_only_on_majority": 1, "commit_only_current_term": 1,
 }
 MISTAKES = {
     "append_entries_clears_vote": (["vote_once_per_term"], 1),
@@ -81,7 +82,8 @@ def does_more(before, flawed, correct, flawed_reply, correct_reply):
                                          or flawed.currentTerm != correct.currentTerm)
             or flawed.role == "leader" and "leader" not in (before.role, correct.role)
             or flawed.log.entries not in (before.log.entries, correct.log.entries)
-            or agrees(flawed_reply) and flawed.log.entries != correct.log.entries and vars(flawed_reply) == vars(correct_reply)
+            or agrees(flawed_reply) and flawed.log.entries != correct.log.entries
+            and vars(flawed_reply) == vars(correct_reply)
             or flawed.commitIndex > correct.commitIndex
             or flawed.io.applied != correct.io.applied[:len(flawed.io.applied)]
             or both_lead and any(index > correct.matchIndex[peer] for peer, index in flawed.matchIndex.items()))

@@ -37,6 +37,12 @@ TEST(WrongSteps, each_has_a_trace_that_names_it_first) {
     }
 }
 
+TEST(WrongSteps, that_lose_a_promise_also_violate_its_property) {
+    const std::string restart = "event=kill node=B; event=restart node=B;";
+    EXPECT_THAT(verdict_after_first_commit(restart + "B term=0 role=follower").text, HasSubstr("; terms_only_grow at"));
+    EXPECT_THAT(verdict_after_first_commit(restart + "B term=1 voted_for=null").text, HasSubstr("; vote_erased at"));
+}
+
 TEST(WrongSteps, come_with_their_line_and_before_the_property_that_they_break) {
     const std::string trace = "starting\n" + tests::expand_trace_script(R"(event=cluster nodes=["alpha","bravo"]
         node=alpha term=1 role=leader log=[1] commit=0; node=bravo term=1 role=follower log=[1] commit=0
@@ -110,6 +116,23 @@ TEST(WrongSteps, are_not_found_in_what_a_correct_program_may_write) {
         {"it lowers its commit index by rule 5", "B commit=1 applied=1; B commit=0"},
         {"a crash loses an entry that it has not acknowledged",
          sends_to_c + "C log=[1]; event=kill node=C; event=restart node=C; C term=1 log=[]"},
+        {"a crash loses a term that it has told nobody",
+         "B term=2 role=candidate voted_for=B; B-C RequestVote term=2; event=kill node=B; event=restart node=B; B "
+         "term=1 voted_for=A"},
+        {"a crash loses a vote that it has told nobody",
+         b_asks +
+             "C term=2; C voted_for=B; C-B RequestVoteReply term=2 vote_granted=true; event=kill node=C; event=restart "
+             "node=C;"
+             "C term=2 voted_for=null; A term=2 role=candidate voted_for=A; A>C RequestVote term=2; C voted_for=A"},
+        {"it asks for pre-votes with the next term, and restarts",
+         "B>C RequestPreVote term=2; event=kill node=B; event=restart node=B; B term=1 voted_for=A; B>C RequestPreVote "
+         "term=2"},
+        {"the new process repeats a reply that the old one has lost",
+         sends_to_c +
+             "C log=[1]; C-A AppendEntriesReply term=1 success=true match_index=1; event=kill node=C; event=restart "
+             "node=C;"
+             "C term=1 log=[];" +
+             sends_to_c + "C log=[1]; C>A AppendEntriesReply term=1 success=true match_index=1"},
         {"an election is under way at the end", "B at=4900 term=2 role=candidate; A term=2; at=5000 event=end"},
         {"the leader's entry is new at the end", "A at=4900 log=[1,1]; at=5000 event=end"},
     };

@@ -198,9 +198,10 @@ void TraceKeys::inspect(const JsonMember& member, JsonValue::Object& event, bool
     const auto refuse_as = [&](std::string_view meant, const std::string& message) {
         refuse(member, meant, line, printable(member.key) + ": " + message);
     };
-    if (!meaning.similar_to.empty() && lacks(meaning.similar_to) && (!is_message || meaning.similar_to == "term"))
+    if (!meaning.similar_to.empty() && lacks(meaning.similar_to) && (!is_message || meaning.similar_to == "term")) {
         refuse_as(meaning.similar_to,
                   "looks misspelt, expected \"" + std::string(meaning.similar_to) + "\" or a less similar name");
+    }
     if (is_message) {
         const bool* is_set = std::get_if<bool>(&member.value.value);
         if (meaning.folded == "prevote" && is_set != nullptr && *is_set &&

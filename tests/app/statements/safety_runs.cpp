@@ -25,6 +25,9 @@ std::vector<std::string> broken_traces() {
     const std::string votes = R"({"node":"A", "term":1, "voted_for":"B"})";
     return {
         leads + R"(
+        {"node":"B", "term":1, "role":"follower", "log":[1]}
+        {"node":"B", "log":[]})",
+        leads + R"(
             {"node":"B", "term":1})",
         leads + R"(
             {"node":"A", "log":[{"term":1, "op":"SET 2"}]})",
