@@ -16,6 +16,10 @@ std::uint64_t whole_milliseconds(sim::Time duration) {
 class ProgressWalk {
   public:
     ProgressWalk(const sim::ImportedTrace& trace, bool judges_timers) : trace_(trace), nodes_(trace.names.size()) {
+        for (raft::NodeId id = 0; id < nodes_.size(); ++id) {
+            const std::vector<sim::StateReport>& reports = trace.state_reports.at(id);
+            if (!reports.empty()) nodes_[id].configuration = trace.states[reports.front().state_index].configuration;
+        }
         auto end = trace.ends.begin();
         for (const sim::ImportedEvent& event : trace.events) {
             for (; end != trace.ends.end() && end->at < event.at; ++end)
@@ -31,7 +35,8 @@ class ProgressWalk {
 
   private:
     struct Node {
-        const raft::Node* state = nullptr; // null: not reported since its start
+        const raft::Node* state = nullptr; // null: it has not changed since its start
+        raft::Configuration configuration;
         bool is_running = true;
         sim::Time timer_since = 0;
         // A leader's log ends, each with the time from which its log has been that long.
@@ -52,6 +57,7 @@ class ProgressWalk {
         if (is_new_role || votes || before->configuration != after.configuration) restart_timer(event.node, event);
         if (is_new_term || is_new_role) node.appends.clear();
         node.state = &after;
+        node.configuration = after.configuration;
         if (node.leads() && (node.appends.empty() || node.appends.back().first < after.log.last_index()))
             node.appends.emplace_back(after.log.last_index(), event.at);
         if (is_new_term || is_new_role) update_leader(event.at);
@@ -107,8 +113,7 @@ class ProgressWalk {
             const bool has_moved_on = node.state != nullptr && node.state->current_term > term;
             if (node.is_running && !has_moved_on && !cuts_[id][peer] && !cuts_[peer][id]) reached.insert(peer);
         }
-        return nodes_[id].is_running && nodes_[id].state != nullptr &&
-               nodes_[id].state->configuration.quorum(reached).is_reached();
+        return nodes_[id].is_running && nodes_[id].configuration.quorum(reached).is_reached();
     }
 
     void update_leader(sim::Time at) {

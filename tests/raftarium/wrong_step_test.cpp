@@ -43,6 +43,12 @@ TEST(WrongSteps, that_lose_a_promise_also_violate_its_property) {
     EXPECT_THAT(verdict_after_first_commit(restart + "B term=1 voted_for=null").text, HasSubstr("; vote_erased at"));
 }
 
+TEST(WrongSteps, include_a_cluster_in_which_nothing_ever_happens) {
+    const std::string trace =
+        tests::expand_trace_script("event=cluster nodes=1; A term=0 role=follower; at=4000 event=end");
+    EXPECT_THAT(raftarium::judge_trace(trace).text, HasSubstr("No node has led for 4000 ms"));
+}
+
 TEST(WrongSteps, come_with_their_line_and_before_the_property_that_they_break) {
     const std::string trace = "starting\n" + tests::expand_trace_script(R"(event=cluster nodes=["alpha","bravo"]
         node=alpha term=1 role=leader log=[1] commit=0; node=bravo term=1 role=follower log=[1] commit=0
