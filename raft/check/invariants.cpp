@@ -424,7 +424,7 @@ void Monitor::check_majority(const Context& context, NodeId id) {
     if (may_be_stored_unreported(context.world, missing, committed_.at(missing), holders(missing),
                                  std::bind_front(&Monitor::is_quorum, this), context.at + sim::kMaxClockSkew))
         return;
-    // The report names the first entry that no majority stores. It follows the end of what some disk has.
+    // The report names the first entry that no majority stores. Some disk ends just before that entry.
     for (const Index count : stored) {
         if (count < missing && !is_quorum(holders(count + 1))) missing = count + 1;
     }

@@ -19,7 +19,7 @@ struct TracedMessages {
     friend bool operator==(TracedMessages, TracedMessages) = default;
 };
 
-// The trace must outlive it.
+// The messages of a trace by their ids. The trace must outlive the table.
 class MessageTable {
   public:
     explicit MessageTable(const sim::ImportedTrace& trace);

@@ -39,7 +39,7 @@ class ProgressWalk {
         raft::Configuration configuration;
         bool is_running = true;
         sim::Time timer_since = 0;
-        // A leader's log ends, each with the time from which its log has been that long.
+        // While it leads: each length that its log has reached, with the time at which it did.
         std::vector<std::pair<raft::Index, sim::Time>> appends;
 
         bool leads() const { return is_running && state != nullptr && state->role == raft::Role::Leader; }
@@ -142,7 +142,7 @@ class ProgressWalk {
                 is_connected = is_connected || has_majority(id, sim::kMaxTerm);
             }
             if (!is_connected) return add({.slip = Slip::EndWithoutMajority}, calm_since);
-            // An election may be under way at any moment, so a short time without a leader means nothing.
+            // An election may be in progress at any moment, so a short time without a leader means nothing.
             if (end.at - leaderless_since_ < end.calm) return;
             const bool is_since_fault = last_fault_ && leaderless_since_ <= calm_since;
             return add({.slip = is_since_fault ? Slip::NoLeaderSinceFault : Slip::NoLeader},

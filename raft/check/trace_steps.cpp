@@ -90,7 +90,8 @@ class TraceWalk {
             traced_.elections = traced_.replication = false;
     }
 
-    // It is less than was assumed if some node has acted on a message that the trace had not delivered to it.
+    // Returns which messages the trace has turned out to have. A node that acts on a message without a delivery shows
+    // that it has fewer than the constructor was given.
     TracedMessages traced() const { return traced_; }
     const StepFindings& findings() const { return findings_; }
 
@@ -100,11 +101,12 @@ class TraceWalk {
         std::size_t reports = 0;         // how many have been followed
         std::size_t delivered_until = 0; // the deliveries before this position are in the mailbox
         sim::Time restarted_at = -sim::kLatest;
-        // The last term in which it has heard a leader, and how many reports it had made when it first did.
+        // The newest term in which AppendEntries has arrived, and the value of `reports` at its first arrival.
         std::pair<raft::Term, std::size_t> first_heard;
         const sim::ImportedEvent* last_send = nullptr;
         std::uint32_t last_arrival_line = 0;
-        // For each peer, the term of the last entries that it has sent there, and the highest index in that term.
+        // For each peer, the newest term in which the node has sent it entries, and the highest index sent in that
+        // term.
         std::array<raft::LogPosition, raft::kMaxNodes> sent_up_to{};
         bool is_down = false;
         bool has_restarted = false; // since its last report
@@ -210,7 +212,8 @@ class TraceWalk {
         return agreement(*log, *facts->second.leader_log);
     }
 
-    // Widens what a reply may mean by the receiver's own lines. Those of the sender may have another clock.
+    // Adds the terms and indexes that the reply may stand for. They are taken from the receiver's lines, because the
+    // sender's clock may differ and so its lines may still be to come.
     Letter as_received(Letter reply) const {
         const raft::Message& message = reply.message;
         if (!raft::is_reply(message.body)) return reply;
@@ -291,7 +294,8 @@ class TraceWalk {
                 add_finding({*wrong, event.at, event.number, event.line});
         }
         if (!is_copy) node.mailbox.answer(sent);
-        // A delivery after the restart may belong to a message of the new process that looks the same.
+        // A message that arrives after its sender's restart promises nothing, because the restarted node may have sent
+        // an identical one, and the trace cannot tell which of the two has arrived.
         if (is_delivered(send) && !node.is_down && send.due <= states_[event.node].next_restart(position_))
             node.mailbox.promise(sent);
     }

@@ -12,7 +12,8 @@
 namespace raftarium {
 namespace {
 
-// The window shortens a long name to a letter, but the reader of a verdict knows only the name.
+// Returns the name that the trace gives the node. `config.names` has only letters if some name is too long for the
+// stage.
 std::string own_name(raft::NodeId node, const sim::Config& config) {
     const sim::Capabilities run(config);
     if (run.can_simulate() || !config.names.are_letters()) return config.names.of(node);

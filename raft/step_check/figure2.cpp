@@ -147,7 +147,7 @@ class StepJudge {
             return wrong({.slip = slip, .peer = vote, .other = *before_.voted_for});
         }
         if (vote == raft::kNobody || vote == step_.node) return std::nullopt;
-        // Some programs note the leader in votedFor, which can no longer affect its election.
+        // Some programs set votedFor to the elected leader. That is no vote, because the election is already over.
         const Mailbox::ReceivedInTerm& received = mailbox_.received_in(after_.term);
         if (facts(after_.term).elected.contains(vote) || received.leaders.contains(vote)) return std::nullopt;
         if (has_elections(after_.term) && !received.candidates.contains(vote) && before_.voted_for == vote)
@@ -426,7 +426,7 @@ class StepJudge {
             return check_vote_request(letter, *request);
         if (const auto* request = std::get_if<raft::AppendEntries>(&message.body))
             return check_entries(letter, *request);
-        // The node may have moved to a higher term after it had put the old one into a reply.
+        // Such a reply may carry the term from before its request (Letter::latest_term), so it cannot be judged.
         if (letter.latest_term > message.term && (!after_.role || after_.term > message.term)) return std::nullopt;
         if (const auto* reply = std::get_if<raft::RequestVoteReply>(&message.body))
             return reply->vote_granted ? check_grant(message.to, message.term) : std::nullopt;

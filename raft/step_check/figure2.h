@@ -32,13 +32,14 @@ struct NodeState {
 struct TermFacts {
     raft::NodeSet candidates;
     raft::NodeSet leaders;
-    const raft::Log* leader_log = nullptr; // its longest; null if it is unknown, or if there are several leaders
-    raft::NodeSet elected;                 // those leaders that have won by the time of the step
+    // The leader's last log in the term; null if it is unknown, or if several nodes lead.
+    const raft::Log* leader_log = nullptr;
+    raft::NodeSet elected; // those leaders that have won by the time of the step
     // The most up-to-date log that each candidate has had or has claimed; nullopt if that is unknown.
     std::array<std::optional<raft::LogPosition>, raft::kMaxNodes> candidate_logs;
 };
 
-// It may span several handlers, and may be a part of one.
+// The change of a node between two known states. It may span several handlers, or be a part of one.
 struct Step {
     raft::NodeId node = raft::kNobody;
     const NodeState& before;

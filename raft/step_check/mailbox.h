@@ -12,7 +12,7 @@
 
 namespace step_check::inline abi {
 
-// Stands for an index that is not known, and so may be as high as a step needs.
+// Stands for an unknown index. It is above all others, so no step is wrong for exceeding it.
 inline constexpr raft::Index kAnyIndex = std::numeric_limits<raft::Index>::max();
 inline constexpr raft::Term kNoTerm = std::numeric_limits<raft::Term>::max();
 
@@ -38,9 +38,9 @@ class Mailbox {
         std::array<int, raft::kMaxNodes> ungranted{}; // how many of their requests it has not granted
         raft::NodeSet voters;                         // have granted theirs
         raft::NodeSet leaders;                        // have sent entries, a heartbeat or a snapshot
-        raft::Index last_entry = 0;   // the highest index that a request has reached, if only with prevLogIndex
-        raft::Index last_carried = 0; // the same for requests with entries
-        raft::Index lowest_previous = kAnyIndex; // prevLogIndex
+        raft::Index last_entry = 0;                   // the highest prevLogIndex plus number of entries in a request
+        raft::Index last_carried = 0;                 // the same for requests with entries
+        raft::Index lowest_previous = kAnyIndex;      // the lowest prevLogIndex in a request
         raft::Index leader_commit = 0;
         std::array<raft::Index, raft::kMaxNodes> acknowledged{};
     };
@@ -48,7 +48,7 @@ class Mailbox {
         Letter letter;
         raft::Term receiver_term = 0;
     };
-    // What the node's messages have told others, and what it must therefore keep across a crash.
+    // The state that the node's messages have reported to others, which it must therefore keep across a crash.
     struct Promises {
         raft::Term term = 0;
         raft::NodeId vote = raft::kNobody; // in that term

@@ -139,7 +139,7 @@ TEST(WrongSteps, are_not_found_in_what_a_correct_program_may_write) {
              "node=C;"
              "C term=1 log=[];" +
              sends_to_c + "C log=[1]; C>A AppendEntriesReply term=1 success=true match_index=1"},
-        {"an election is under way at the end", "B at=4900 term=2 role=candidate; A term=2; at=5000 event=end"},
+        {"an election is in progress at the end", "B at=4900 term=2 role=candidate; A term=2; at=5000 event=end"},
         {"the leader's entry is new at the end", "A at=4900 log=[1,1]; at=5000 event=end"},
     };
     for (const auto& [reason, script] : scripts) {

@@ -52,7 +52,7 @@ void ReportedLeaders::add(const EarlierLeader& leader) {
         followed_[follower] = {leader.id, leader.term};
 }
 
-// From now on, the leader's own log speaks for it.
+// Once a leader's own log begins, what other members say about it is no longer used.
 void ReportedLeaders::forget(const std::string& leader) {
     first_terms_.erase(leader);
     shown_.erase(leader);
