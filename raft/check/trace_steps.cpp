@@ -383,7 +383,6 @@ class TraceWalk {
         if (!wrong) ++explained_at_once_;
         if (wrong && step_check::info(wrong->slip).fails_check()) ++unexplained_;
         const std::optional<WrongStep> if_late = judge(states.if_reported_late(number));
-        if (wrong && is_completed_at_once(*wrong, number)) return std::nullopt;
         if (!wrong || !if_late || if_late->slip != wrong->slip || may_be_snapshot(*wrong)) return std::nullopt;
         if (states.reports_members()) return wrong;
         NodeState after = states.state(number);
@@ -392,25 +391,6 @@ class TraceWalk {
             if (!judge(after)) return std::nullopt;
         }
         return wrong;
-    }
-
-    // A program may write a line after each assignment, so that a new term shows before the new role or vote.
-    bool is_completed_at_once(const WrongStep& wrong, std::size_t number) const {
-        const ReportedStates& states = states_[wrong.node];
-        // Whether this report enters a term with the old vote or leadership, which the next one corrects.
-        const auto is_half_step = [&states](std::size_t half) {
-            if (half == 0 || half + 1 >= states.size() ||
-                states.report(half + 1).at > states.report(half).at + sim::kMillisecond)
-                return false;
-            const NodeState& before = states.state(half - 1);
-            const NodeState& state = states.state(half);
-            const NodeState& after = states.state(half + 1);
-            return before.term < state.term &&
-                   ((state.voted_for == before.voted_for && state.voted_for != after.voted_for) ||
-                    (state.role == raft::Role::Leader && after.role != raft::Role::Leader));
-        };
-        if (wrong.slip == Slip::SecondVote || wrong.slip == Slip::ErasedVote) return is_half_step(number - 1);
-        return (wrong.slip == Slip::KeptLeadership || wrong.slip == Slip::KeptVote) && is_half_step(number);
     }
 
     // Returns whether a snapshot that the trace does not report may have replaced the entry (sim::UnlistedCommit).

@@ -95,10 +95,6 @@ TEST(WrongSteps, are_not_found_in_what_a_correct_program_may_write) {
         {"the follower's clock is ahead, and its reply has no index",
          R"(A log=[1,1] commit=1; A-B AppendEntries term=1 prev_log_index=1 entries=[1]; B<A AppendEntriesReply term=1 success=true
             A commit=2 match={"B":2,"C":0}; A<B AppendEntries term=1 prev_log_index=1 entries=[1]; B log=[1,1])"},
-        {"the term is written before the role",
-         b_asks + "B>A RequestVote term=2; A at=90 term=2 role=leader; A at=90 role=follower"},
-        {"the term is written before the vote",
-         "B at=90 role=candidate; B at=90 term=2 role=candidate voted_for=A; B at=90 voted_for=B"},
         {"the reply has no index",
          sends_second + R"(B>A AppendEntriesReply term=1 success=true; A commit=2 match={"B":2,"C":0})"},
         {"match is reported later",
@@ -122,10 +118,10 @@ TEST(WrongSteps, are_not_found_in_what_a_correct_program_may_write) {
         {"it lowers its commit index by rule 5", "B commit=1 applied=1; B commit=0"},
         {"a crash loses an entry that it has not acknowledged",
          sends_to_c + "C log=[1]; event=kill node=C; event=restart node=C; C term=1 log=[]"},
-        {"a crash loses a term that it has told nobody",
+        {"a crash loses a term that it has sent to nobody",
          "B term=2 role=candidate voted_for=B; B-C RequestVote term=2; event=kill node=B; event=restart node=B; B "
          "term=1 voted_for=A"},
-        {"a crash loses a vote that it has told nobody",
+        {"a crash loses a vote that it has sent to nobody",
          b_asks +
              "C term=2; C voted_for=B; C-B RequestVoteReply term=2 vote_granted=true; event=kill node=C; event=restart "
              "node=C;"
@@ -146,6 +142,62 @@ TEST(WrongSteps, are_not_found_in_what_a_correct_program_may_write) {
         const raftarium::Verdict verdict = verdict_after_first_commit(script);
         EXPECT_TRUE(verdict.passed()) << reason << ": " << verdict.text;
     }
+}
+
+TEST(WrongSteps, are_not_found_between_the_assignments_of_a_new_term) {
+    struct Change {
+        std::string start;
+        std::string node;
+        std::array<std::string, 3> from; // term, role and vote
+        std::array<std::string, 3> to;
+    };
+    const std::array<std::string, 3> leader{"term=1", "role=leader", "voted_for=A"};
+    const std::array<std::string, 3> follower{"term=1", "role=follower", "voted_for=A"};
+    const std::string b_asks = "B term=2 role=candidate voted_for=B; B>A RequestVote term=2; B>C RequestVote term=2;";
+    const std::array<std::string, 3> without_vote{"term=2", "role=follower", "voted_for=null"};
+    const std::string b_asks_again = "C term=2; B term=3 role=candidate voted_for=B; B>C RequestVote term=3;";
+    const std::string b_wins =
+        b_asks + "C term=2 voted_for=B; C>B RequestVoteReply term=2 vote_granted=true; B role=leader;";
+    for (const auto& [start, node, from, to] :
+         {Change{b_wins, "A", leader, {"term=2", "role=follower", "voted_for=null"}},
+          Change{b_asks, "A", leader, {"term=2", "role=follower", "voted_for=B"}},
+          Change{b_asks, "C", follower, {"term=2", "role=follower", "voted_for=null"}},
+          Change{b_asks, "C", follower, {"term=2", "role=follower", "voted_for=B"}},
+          Change{b_asks_again, "C", without_vote, {"term=3", "role=follower", "voted_for=B"}},
+          Change{"", "B", follower, {"term=2", "role=candidate", "voted_for=B"}}}) {
+        std::array<std::size_t, 3> order{0, 1, 2};
+        do {
+            std::string whole = start;
+            std::string changes = start;
+            std::array state = from;
+            int at = 100;
+            for (const std::size_t key : order) {
+                state.at(key) = to.at(key);
+                const std::string line = node + " at=" + std::to_string(at += 20) + ' ';
+                const std::string other_thread = ";A-B AppendEntries term=1;";
+                whole += line + raft::join(state, " ") + other_thread;
+                changes += line + to.at(key) + other_thread;
+            }
+            for (const std::string& script : {whole, changes}) {
+                const raftarium::Verdict verdict = verdict_after_first_commit(script);
+                EXPECT_TRUE(verdict.passed()) << script << ": " << verdict.text;
+            }
+        } while (std::ranges::next_permutation(order).found);
+    }
+}
+
+TEST(WrongSteps, are_found_in_a_state_that_lasts_or_that_others_have_seen) {
+    const std::vector<std::pair<std::string, std::string>> scripts{
+        {"B at=100 voted_for=null; B at=200 term=2", "B erased its vote for A within term 1"},
+        {"B voted_for=null; event=kill node=B; B term=2", "B erased its vote for A within term 1"},
+        {"B voted_for=null; B voted_for=C; B term=2", "B erased its vote for A within term 1"},
+        {"B voted_for=C; B-C RequestVoteReply term=1 vote_granted=true; B term=2", "B voted for C in term 1"},
+        {"event=restart node=B; B term=1 voted_for=null; B term=2", "B restarted without its vote for A"},
+        {"A term=2 role=leader; A-B AppendEntries term=2; A role=follower",
+         "A went from term 1 to term 2, but remained"},
+    };
+    for (const auto& [script, sentence] : scripts)
+        EXPECT_THAT(verdict_after_first_commit(script).text, HasSubstr(sentence)) << script;
 }
 
 TEST(WrongSteps, are_found_in_states_alone) {

@@ -99,29 +99,23 @@ std::variant<Scenario, Problem> read_trace(std::string_view text, sim::LineOrigi
     Scenario scenario;
     std::string lines;
     lines.reserve(text.size());
-    std::optional<TraceReader> reader;
     TraceLines events(text);
-    while (std::optional<TraceLines::Line> line = events.next()) {
-        append_line(*line, lines);
-        FirstProblem problem;
-        if (reader) {
-            reader->read_line(*line, problem);
-        } else {
-            const Fields fields(Field(&line->value, "", problem, KeyMatching::Exact));
-            if (event_name_of(fields) != kFirstEvent) fields["event"].reject("\"cluster\" in the first line");
-            reader.emplace(fields, has_applied_key(text) || has_event(text, "applies"));
-            reader->set_inferred_nodes(nodes_in_messages_only(text, events, reader->names()));
-            if (fields["name"].present()) scenario.name = fields["name"].text("a text");
-        }
-        if (problem.found()) return locate_in_event(*problem.get(), line->source);
-    }
-    if (events.problem()) return *events.problem();
-    if (!reader) return Problem{"line 1", "is missing, expected the event \"cluster\""};
-    scenario.config.options = reader->options();
-    scenario.until = reader->now();
+    const std::optional<TraceLines::Line> first = events.next();
+    if (!first) return events.problem().value_or(Problem{"line 1", "is missing, expected the event \"cluster\""});
+    append_line(*first, lines);
+    FirstProblem problem;
+    const Fields header(Field(&first->value, "", problem, KeyMatching::Exact));
+    if (event_name_of(header) != kFirstEvent) header["event"].reject("\"cluster\" in the first line");
+    TraceReader reader(header, has_applied_key(text) || has_event(text, "applies"));
+    if (header["name"].present()) scenario.name = header["name"].text("a text");
+    if (problem.found()) return locate_in_event(*problem.get(), first->source);
+    reader.set_inferred_nodes(nodes_in_messages_only(text, events, reader.names()));
+    if (auto in_line = reader.read_lines(events, lines)) return std::move(*in_line);
+    scenario.config.options = reader.options();
+    scenario.until = reader.now();
     SkippedLines skipped;
     events.add_skipped_to(skipped);
-    scenario.config.imported = sim::SharedTrace(reader->finish(std::move(lines), std::move(origins), skipped));
+    scenario.config.imported = sim::SharedTrace(reader.finish(std::move(lines), std::move(origins), skipped));
     scenario.config.names = names_that_fit(*scenario.config.imported);
     return scenario;
 }

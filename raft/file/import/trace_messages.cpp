@@ -268,6 +268,7 @@ raft::Message TraceMessages::read_message(const Fields& line, raft::NodeId from,
     given = {.all = is_complete, .term = has("term")};
     if (std::holds_alternative<raft::RequestVote>(message.body)) {
         given.last_log = has("last_log_index") && has("last_log_term");
+        cluster.requested_terms.at(from).insert(message.term);
     } else if (std::holds_alternative<raft::AppendEntries>(message.body)) {
         given.prev_log_index = has("prev_log_index");
         given.prev_log_term = has("prev_log_term");

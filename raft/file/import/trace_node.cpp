@@ -52,6 +52,12 @@ bool read_reason(const Fields& line, const TraceNames& names, raft::NodeEvent& n
     return true;
 }
 
+raft::Index read_index(const Field& field) {
+    return field.unsigned_integer(0, sim::kMaxTerm);
+}
+
+} // namespace
+
 raft::Role read_role(const Field& field) {
     constexpr std::string_view kExpected = "\"follower\", \"candidate\" or \"leader\"";
     const std::string name = field.name(kExpected);
@@ -60,12 +66,6 @@ raft::Role read_role(const Field& field) {
     if (name != "follower") field.reject(kExpected);
     return raft::Role::Follower;
 }
-
-raft::Index read_index(const Field& field) {
-    return field.unsigned_integer(0, sim::kMaxTerm);
-}
-
-} // namespace
 
 // --- TraceNode ---
 

@@ -4,6 +4,7 @@
 #include <array>
 #include <map>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "raft/core/events.h"
@@ -27,6 +28,14 @@ struct TraceCluster {
     bool lists_whole_logs = false;
     bool omits_entries = false;     // some list begins after index 1, for either reason
     bool reports_snapshots = false; // with the key "snapshot" or with an event
+    std::array<std::set<raft::Term>, raft::kMaxNodes> requested_terms; // of each node's RequestVotes so far
+
+    // Returns the first term after this one in which the node has asked for votes.
+    std::optional<raft::Term> next_requested_term(raft::NodeId node, raft::Term term) const {
+        if (node == raft::kNobody) return std::nullopt;
+        const auto next = requested_terms.at(node).upper_bound(term);
+        return next == requested_terms.at(node).end() ? std::nullopt : std::optional(*next);
+    }
 };
 
 // The entries most recently delivered to a node. They are used if the trace reports only how many the node appended.
@@ -35,6 +44,8 @@ struct ReceivedEntries {
     raft::Index first = 0;
     raft::LogSlice entries;
 };
+
+raft::Role read_role(const Field& field);
 
 // Tracks the known state of one node of an imported trace, and updates it line by line.
 class TraceNode {

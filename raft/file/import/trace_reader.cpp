@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <deque>
 #include <iterator>
 #include <type_traits>
 #include <utility>
@@ -149,6 +150,11 @@ sim::Time read_timestamp(const Field& field) {
     return 0;
 }
 
+std::string kind_of_event(const Fields& line) {
+    const Field event = line["event"];
+    return event.present() ? event.name("an event's name") : "state";
+}
+
 bool reports_node_state(std::string_view kind) {
     const auto event = raft::value_named<raft::NodeEventKind>(raft::kNodeEventNames, kind);
     return kind.empty() || kind == "state" || (event && !is_about_silence(event) && !is_leader_report(event));
@@ -206,20 +212,37 @@ void TraceReader::add(raft::NodeId node, const Fields& line, auto payload) {
     event_count_ += events;
 }
 
-void TraceReader::read_line(TraceLines::Line& line, FirstProblem& problem) {
-    line_ = static_cast<std::uint32_t>(line.source.begin.line);
-    if (auto* object = std::get_if<JsonValue::Object>(&line.value.value))
-        keys_.normalize(*object, cluster_.names, line_);
-    const Fields fields(Field(&line.value, "", problem, KeyMatching::Exact));
-    if (!problem.found()) read_event(fields);
-    if (trace_.events.size() <= kMaxTraceEvents) return;
-    const Problem excess = too_many_events(line_);
-    problem.add(excess.location, excess.message);
+std::optional<Problem> TraceReader::read_lines(TraceLines& lines, std::string& text) {
+    std::deque<TraceLines::Line> ahead; // from the present line on
+    const LinesAhead line_at = [&](std::size_t distance) -> JsonValue* {
+        while (ahead.size() <= distance) {
+            std::optional<TraceLines::Line> line = lines.problem() ? std::nullopt : lines.next();
+            if (!line) return nullptr;
+            append_line(*line, text);
+            if (auto* object = std::get_if<JsonValue::Object>(&line->value.value))
+                keys_.normalize(*object, cluster_.names, static_cast<std::uint32_t>(line->source.begin.line));
+            ahead.push_back(std::move(*line));
+        }
+        return &ahead[distance].value;
+    };
+    for (; line_at(0) != nullptr; ahead.pop_front()) {
+        const TraceLines::Line& line = ahead.front();
+        line_ = static_cast<std::uint32_t>(line.source.begin.line);
+        FirstProblem problem;
+        const Fields fields(Field(&line.value, "", problem, KeyMatching::Exact));
+        if (!problem.found()) read_event(fields, line_at);
+        if (problem.found()) return locate_in_event(*problem.get(), line.source);
+        if (trace_.events.size() > kMaxTraceEvents) return too_many_events(line_);
+    }
+    return lines.problem();
 }
 
-void TraceReader::read_event(const Fields& line) {
-    const Field event = line["event"];
-    const std::string kind = event.present() ? event.name("an event's name") : "state";
+void TraceReader::read_event(const Fields& line, const LinesAhead& line_at) {
+    const std::string kind = kind_of_event(line);
+    if (kind == "state" && line["node"].present()) {
+        const auto node = cluster_.names.find(*line["node"].value());
+        if (node && running_.contains(*node)) join_split_step(nodes_[*node].node(), line_at, cluster_);
+    }
     if (kind == sim::kDiskWritten && line["node"].present()) {
         if (const auto node = cluster_.names.find(*line["node"].value()))
             nodes_[*node].read_disk_write(line, cluster_.names);
@@ -304,6 +327,7 @@ void TraceReader::add_input(const sim::Input& input, const Fields& line) {
         trace_.states.push_back(nodes_[node].node()); // so that no later step shares a state with an earlier process
         stopped_.at(node) = stops;
         restarted_.at(node) = true;
+        running_.remove(node);
         silent_.at(node) = false;
         trace_.complete_until.at(node) = stops ? sim::kNever : now_;
     }
@@ -325,6 +349,7 @@ void TraceReader::read_node_event(const std::string& kind, const Fields& line) {
     if (is_about_silence(event_kind)) return;
     // A stopped node that does something must have restarted.
     if (stopped_.at(id)) add_input(sim::Restart{id}, line);
+    running_.insert(id);
     TraceNode& node = nodes_[id];
     const raft::Node before = node.node();
     const bool was_commit_assumed = node.is_commit_assumed();

@@ -15,6 +15,7 @@
 #include "raft/file/import/trace_messages.h"
 #include "raft/file/import/trace_names.h"
 #include "raft/file/import/trace_node.h"
+#include "raft/file/import/trace_split_steps.h"
 #include "raft/file/text/field.h"
 #include "raft/sim/imported_trace.h"
 #include "raft/sim/input.h"
@@ -24,6 +25,9 @@ namespace file::inline abi {
 
 // Reads the time of a line: milliseconds with any number of decimals, or a date. Truncates it to microseconds.
 sim::Time read_timestamp(const Field& field);
+
+// Returns the name of the line's event in lower case, or "state" if it has none.
+std::string kind_of_event(const Fields& line);
 
 // Returns whether a line with this event, or with none, is a node's own report. Lines about messages, timers, processes
 // and links may name a node too, but say nothing about its state.
@@ -40,8 +44,8 @@ class TraceReader {
     void set_inferred_nodes(raft::NodeSet nodes) { inferred_nodes_ = nodes; }
     const TraceNames& names() const { return cluster_.names; }
 
-    // Reads the next event, and rewrites its keys. After a problem, no further line may be read.
-    void read_line(TraceLines::Line& line, FirstProblem& problem);
+    // Reads the remaining lines up to the first problem, and appends them to `text` (see append_line()).
+    std::optional<Problem> read_lines(TraceLines& lines, std::string& text);
 
     const raft::Options& options() const { return nodes_.front().node().options; }
     sim::Time now() const { return now_; }
@@ -51,7 +55,7 @@ class TraceReader {
                                                      const SkippedLines& skipped);
 
   private:
-    void read_event(const Fields& line);
+    void read_event(const Fields& line, const LinesAhead& line_at);
     void advance_time(const Field& at);
     std::uint64_t cause_of(const Fields& line) const;
     void read_send(const Fields& line);
@@ -83,6 +87,7 @@ class TraceReader {
     std::array<bool, raft::kMaxNodes> stopped_{};
     std::array<bool, raft::kMaxNodes> silent_{};
     std::array<bool, raft::kMaxNodes> restarted_{}; // since the node last reported its log
+    raft::NodeSet running_; // the nodes that have reported their state since they last stopped or started
     raft::NodeSet inferred_nodes_;
     TraceMessages messages_;
     std::map<std::uint64_t, ReceivedEntries> deliveries_; // by event number; a paused node handles them later
