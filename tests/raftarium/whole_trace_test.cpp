@@ -90,6 +90,11 @@ TEST(WholeTrace, includes_every_test_of_a_debug_log) {
         EXPECT_THAT(verdict.notes, testing::Contains(testing::EndsWith("does not pass the check is used: First")));
     }
     EXPECT_TRUE(judge_trace(test("First", "", "PASS") + test("Second", "", "PASS")).passed());
+    const std::string unread = "=== RUN Unread\n000110 INFO S0 ponders\n--- PASS\n";
+    const raftarium::Verdict verdict = judge_trace(unread + test("Second", "", "PASS"));
+    EXPECT_FALSE(verdict.passed());
+    EXPECT_THAT(verdict.notes, testing::Contains(testing::EndsWith("does not pass the check is used: Unread")));
+    EXPECT_THAT(judge_trace(test("First", rival, "PASS") + unread).text, StartsWith("violated: election_safety"));
 }
 
 // The damaged second line shows that the trace was refused before it was read.

@@ -203,11 +203,12 @@ class DslogsConverter {
             const std::string count = std::to_string(term_only_lines_);
             result_.add_note({"only_terms", "lines of which only the term was understood: " + count, {count}});
         }
-        if (understood > 0) return std::move(result_);
-        return Problem{"line 1",
-                       "no line describes a server's state or action in a known form, expected one of those "
-                       "that docs/your-raft.md lists, such as \"Saved State T:1 VF:1\", or a trace by its recipe"};
+        is_understood_ = understood > 0;
+        return std::move(result_);
     }
+
+    // Returns whether run() has understood any line.
+    bool is_understood() const { return is_understood_; }
 
   private:
     // Decides what may be judged. A skipped line could explain what looks like a violation in the others. Skipped
@@ -511,6 +512,7 @@ class DslogsConverter {
 
     std::size_t node_count_ = 0;
     std::size_t term_only_lines_ = 0; // lines of which nothing else was understood
+    bool is_understood_ = false;
     bool has_dummies_ = false;
     bool names_leaders_ = false; // some line says that its server becomes leader
     bool has_killed_instance_ = false;
@@ -541,19 +543,27 @@ ConversionResult convert_dslogs(std::string_view text) {
         const std::string count = std::to_string(tests.size());
         const std::string name = test.name.empty() ? "" : ": " + test.name;
         return {
-            {id, "contains " + count + " tests, which were all judged; the " + choice + " is used" + name, {count}}};
+            {id, "contains " + count + " tests, which were all checked; the " + choice + " is used" + name, {count}}};
     };
-    ConversionResult result = DslogsConverter().run(usual, note_on(usual));
-    auto* conversion = std::get_if<Conversion>(&result);
-    if (conversion == nullptr) return result;
+    std::vector<Conversion> conversions;
+    bool is_understood = false;
     for (const TestRun& test : tests) {
-        if (&test == &usual) continue;
-        ConversionResult other = DslogsConverter().run(test, note_on(test));
-        if (count_servers(test) > raft::kMaxNodes) return other;
-        // Otherwise it fails to convert only if none of its lines says anything about Raft.
-        if (auto* converted = std::get_if<Conversion>(&other)) conversion->other_tests.push_back(std::move(*converted));
+        DslogsConverter converter;
+        ConversionResult result = converter.run(test, note_on(test));
+        if (std::holds_alternative<Problem>(result)) return result;
+        conversions.push_back(std::get<Conversion>(std::move(result)));
+        is_understood = is_understood || converter.is_understood();
     }
-    return result;
+    if (!is_understood) {
+        return Problem{"line 1",
+                       "no line describes a server's state or action in a known form, expected one of those "
+                       "that docs/your-raft.md lists, such as \"Saved State T:1 VF:1\", or a trace by its recipe"};
+    }
+    const auto position = conversions.begin() + (&usual - tests.data());
+    Conversion shown = std::move(*position);
+    conversions.erase(position);
+    shown.other_tests = std::move(conversions);
+    return shown;
 }
 
 } // namespace file::inline abi
