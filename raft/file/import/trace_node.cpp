@@ -150,10 +150,23 @@ void TraceNode::assume_leadership(raft::Term term, const raft::Configuration& co
     node_.configuration = configuration;
 }
 
-std::vector<sim::ImportedStep::ReportedEvent> TraceNode::infer_from(const raft::Message& sent) {
-    if (sent.term < node_.current_term) return {};
+// Many programs reply with the term that they had before the request. So a vote that does not fit the term of its reply
+// belongs to the candidate's next request, if there is one.
+raft::Term TraceNode::term_after_sending(const raft::Message& sent, const TraceCluster& cluster) const {
+    const auto* reply = std::get_if<raft::RequestVoteReply>(&sent.body);
+    if (reply == nullptr || !reply->vote_granted || sent.term < node_.current_term) return sent.term;
+    const bool has_other_vote =
+        sent.term == node_.current_term && node_.voted_for != raft::kNobody && node_.voted_for != sent.to;
+    if (!has_other_vote && cluster.requested_terms.at(sent.to).contains(sent.term)) return sent.term;
+    return cluster.next_requested_term(sent.to, sent.term).value_or(sent.term);
+}
+
+std::vector<sim::ImportedStep::ReportedEvent> TraceNode::infer_from(const raft::Message& sent,
+                                                                    const TraceCluster& cluster) {
+    const raft::Term term = term_after_sending(sent, cluster);
+    if (term < node_.current_term) return {};
     const raft::Node before = node_;
-    if (sent.term > node_.current_term) enter_term(sent.term);
+    if (term > node_.current_term) enter_term(term);
     if (std::holds_alternative<raft::RequestVote>(sent.body)) {
         become(raft::Role::Candidate);
         node_.voted_for = node_.id;

@@ -62,7 +62,7 @@ class TraceNode {
                                                              TraceCluster& cluster);
 
     // Infers the node's state from a message that it sends, for a node whose state the trace never reports.
-    std::vector<sim::ImportedStep::ReportedEvent> infer_from(const raft::Message& sent);
+    std::vector<sim::ImportedStep::ReportedEvent> infer_from(const raft::Message& sent, const TraceCluster& cluster);
 
     // Makes the node the leader of the term, because a node with this configuration says so.
     void assume_leadership(raft::Term term, const raft::Configuration& configuration);
@@ -99,6 +99,7 @@ class TraceNode {
     }
     void read_term(const Fields& line, std::optional<raft::NodeEventKind> kind);
     void enter_term(raft::Term term);
+    raft::Term term_after_sending(const raft::Message& sent, const TraceCluster& cluster) const;
     // Reads the log, including its first index, which determines what the snapshot covers.
     void read_log(const Fields& line, TraceCluster& cluster);
     void note_use_of_first(const Fields& line, raft::Index first, TraceCluster& cluster);

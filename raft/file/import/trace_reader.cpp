@@ -276,7 +276,7 @@ void TraceReader::read_send(const Fields& line) {
     set_silent(node, false, line);
     // The inferred step is added before the send, so the send's index is one higher.
     sim::ImportedSend send = messages_.read_send(line, node, trace_.events.size() + 1, nodes_, cluster_);
-    if (!line.as_field().problem().found()) add_step(node, line, nodes_[node].infer_from(send.message));
+    if (!line.as_field().problem().found()) add_step(node, line, nodes_[node].infer_from(send.message, cluster_));
     add(node, line, std::move(send));
 }
 

@@ -36,6 +36,22 @@ TEST(TraceMessages, imply_the_state_of_a_node_that_reports_nothing) {
     EXPECT_FALSE(sim::Capabilities(world).knows_state(2)) << "the trace never mentions C";
 }
 
+TEST(TraceMessages, imply_a_vote_in_the_term_of_the_request_if_the_reply_has_the_term_before) {
+    const auto election = [](const std::string& candidate, int request_term, int reply_term) {
+        return R"({ "event": "message_sent", "type": "RequestVote", "to": "B", "from": ")" + candidate +
+               R"(", "term": )" + std::to_string(request_term) + " }\n" +
+               R"({ "event": "message_sent", "type": "RequestVoteReply", "from": "B", "vote_granted": true, "to": ")" +
+               candidate + R"(", "term": )" + std::to_string(reply_term) + " }\n";
+    };
+    const Scenario scenario = load_trace(three_node_trace(election("A", 1, 0) + election("C", 2, 1)));
+    EXPECT_THAT(violations_in(scenario), testing::IsEmpty());
+    const raft::Node voter = at_end(scenario).servers[1].node;
+    EXPECT_EQ(voter.current_term, 2U);
+    EXPECT_EQ(voter.voted_for, 2);
+    EXPECT_THAT(violations_in(load_trace(three_node_trace(election("A", 1, 0) + election("C", 1, 1)))),
+                ElementsAre(testing::StartsWith("one_vote_per_term")));
+}
+
 TEST(TraceMessages, imply_the_state_also_of_a_node_that_a_fault_or_timer_names) {
     const std::string sent =
         R"({ "event": "message_sent", "type": "AppendEntries", "from": "A", "to": "B", "term": 1 })";
