@@ -67,14 +67,13 @@ std::variant<std::optional<Output>, int> open_output(const std::optional<std::st
 std::string state_json_of(const CheckedRun& checked_run) {
     std::vector<file::ReportedViolation> violations;
     for (const check::StepFinding& finding : checked_run.verdict.steps.wrong_steps) {
-        violations.push_back(
-            {.property = std::string(finding.info().has_rule() ? check::kWrongStep : check::id_of(finding)),
-             .at = finding.at,
-             .event = finding.event,
-             .node = finding.step.node,
-             .other = finding.step.peer,
-             .term = finding.step.term,
-             .index = finding.step.index});
+        violations.push_back({.property = std::string(check::property_of(finding)),
+                              .at = finding.at,
+                              .event = finding.event,
+                              .node = finding.step.node,
+                              .other = finding.step.peer,
+                              .term = finding.step.term,
+                              .index = finding.step.index});
     }
     for (const check::Violation& violation : checked_run.verdict.violations) {
         violations.push_back({.property = std::string(check::id_of(violation)),

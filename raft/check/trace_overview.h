@@ -27,6 +27,7 @@ class MessageTable {
     // The ids of the messages go from 1 to size().
     std::size_t size() const { return messages_.size(); }
     const sim::GivenFields& given(sim::MessageId id) const { return trace_.given_fields[id - 1]; }
+    const raft::Message& message(sim::MessageId id) const { return *messages_[id - 1]; }
     step_check::Letter letter(sim::MessageId id) const;
 
     // What the trace seems to have. Its steps may yet show that it has less.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <utility>
 
 #include "raft/sim/cuts.h"
 #include "raft/sim/disk_check.h"
@@ -15,7 +16,8 @@ std::uint64_t whole_milliseconds(sim::Time duration) {
 
 class ProgressWalk {
   public:
-    ProgressWalk(const sim::ImportedTrace& trace, bool judges_timers) : trace_(trace), nodes_(trace.names.size()) {
+    ProgressWalk(const sim::ImportedTrace& trace, const MessageTable& messages, bool judges_timers)
+        : trace_(trace), messages_(messages), nodes_(trace.names.size()) {
         for (raft::NodeId id = 0; id < nodes_.size(); ++id) {
             const std::vector<sim::StateReport>& reports = trace.state_reports.at(id);
             if (!reports.empty()) nodes_[id].configuration = trace.states[reports.front().state_index].configuration;
@@ -38,11 +40,13 @@ class ProgressWalk {
         const raft::Node* state = nullptr; // null: it has not changed since its start
         raft::Configuration configuration;
         bool is_running = true;
+        bool has_won = false; // it is a candidate by its last line, but has sent AppendEntries since
+        sim::Time commit_shown_at = 0;
         sim::Time timer_since = 0;
         // While it leads: each length that its log has reached, with the time at which it did.
         std::vector<std::pair<raft::Index, sim::Time>> appends;
 
-        bool leads() const { return is_running && state != nullptr && state->role == raft::Role::Leader; }
+        bool leads() const { return is_running && state != nullptr && (state->role == raft::Role::Leader || has_won); }
     };
 
     void follow(const sim::ImportedEvent& event, const sim::ImportedStep& step) {
@@ -55,7 +59,17 @@ class ProgressWalk {
         if (before != nullptr && after.role == raft::Role::Candidate && is_new_term && !has_pre_votes_)
             waits_.push_back(event.at - node.timer_since);
         if (is_new_role || votes || before->configuration != after.configuration) restart_timer(event.node, event);
-        if (is_new_term || is_new_role) node.appends.clear();
+        if (is_new_term || is_new_role) {
+            node.appends.clear();
+            node.has_won = false;
+        }
+        if (before != nullptr && after.commit_index > before->commit_index) {
+            has_commits_ = true;
+            reports_commits_alone_ |= !is_new_term && before->log == after.log &&
+                                      before->snapshot.last_index() == after.snapshot.last_index();
+        }
+        committed_ = std::max({committed_, after.commit_index, after.last_applied});
+        node.commit_shown_at = event.at;
         node.state = &after;
         node.configuration = after.configuration;
         if (node.leads() && (node.appends.empty() || node.appends.back().first < after.log.last_index()))
@@ -64,7 +78,7 @@ class ProgressWalk {
     }
 
     void follow(const sim::ImportedEvent& event, const sim::ImportedSend& send) {
-        messages_.push_back(&send.message);
+        follow_message(++message_count_, event.at);
         has_sends_ = true;
         // With Pre-Vote the timeout ends with a round of these requests, and an election follows them at once.
         if (std::holds_alternative<raft::RequestPreVote>(send.message.body)) {
@@ -75,14 +89,26 @@ class ProgressWalk {
     }
 
     void follow(const sim::ImportedEvent& event, const sim::ImportedMessageEnd& end) {
-        if (end.unreported.from != raft::kNobody) messages_.push_back(&end.unreported);
-        const raft::Message& message = *messages_[end.message - 1];
+        if (end.unreported.from != raft::kNobody) follow_message(++message_count_, event.at);
+        const raft::Message& message = messages_.message(end.message);
         const bool is_from_leader = std::holds_alternative<raft::AppendEntries>(message.body) ||
                                     std::holds_alternative<raft::InstallSnapshot>(message.body);
         if (!is_from_leader) return;
         const Node& node = nodes_[event.node];
         if (!end.lost && !node.leads() && (node.state == nullptr || message.term >= node.state->current_term))
             restart_timer(event.node, event);
+    }
+
+    // A program may write its state only when it saves it, which a victory or a commit does not make it do.
+    void follow_message(sim::MessageId id, sim::Time at) {
+        const raft::Message& message = messages_.message(id);
+        const auto* append = std::get_if<raft::AppendEntries>(&message.body);
+        if (append == nullptr) return;
+        committed_ = std::max(committed_, append->leader_commit);
+        Node& sender = nodes_[message.from];
+        if (sender.state == nullptr || sender.state->current_term != message.term) return;
+        if (messages_.given(id).leader_commit) sender.commit_shown_at = at;
+        if (sender.state->role == raft::Role::Candidate && !std::exchange(sender.has_won, true)) update_leader(at);
     }
 
     void follow(const sim::ImportedEvent&, const sim::ImportedTimer&) {}
@@ -152,10 +178,12 @@ class ProgressWalk {
         const raft::Node& leader = *node.state;
         if (!trace_.nodes_reporting(sim::Detail::Commit).contains(leader.id)) return;
         for (const auto& [index, at] : node.appends) {
-            if (index <= leader.commit_index ||
+            if (index <= committed_ ||
                 leader.log.term_at(std::min(index, leader.log.last_index())) != leader.current_term)
                 continue;
             if (end.at - at < end.calm) return;
+            if (has_commits_ && !reports_commits_alone_ && node.commit_shown_at - at < end.calm)
+                return add({.slip = Slip::UnreportedCommits}, at);
             return add({.slip = Slip::NotCommitted, .node = leader.id, .term = leader.current_term, .index = index},
                        std::max(at, calm_since));
         }
@@ -200,8 +228,12 @@ class ProgressWalk {
     }
 
     const sim::ImportedTrace& trace_;
+    const MessageTable& messages_;
     std::vector<Node> nodes_;
-    std::vector<const raft::Message*> messages_; // by id - 1
+    sim::MessageId message_count_ = 0;
+    raft::Index committed_ = 0; // the highest commit index that any line has shown
+    bool has_commits_ = false;
+    bool reports_commits_alone_ = false; // some line raises a commit index, and changes nothing that is saved
     bool has_sends_ = false;
     bool has_pre_votes_ = false;
     sim::Cuts cuts_{};
@@ -216,9 +248,10 @@ class ProgressWalk {
 
 } // namespace
 
-std::vector<StepFinding> judge_progress(const sim::ImportedTrace& trace, bool has_all_heartbeats) {
+std::vector<StepFinding> judge_progress(const sim::ImportedTrace& trace, const MessageTable& messages,
+                                        bool has_all_heartbeats) {
     if (trace.ends.empty() && !has_all_heartbeats) return {};
-    return ProgressWalk(trace, has_all_heartbeats).findings();
+    return ProgressWalk(trace, messages, has_all_heartbeats).findings();
 }
 
 } // namespace check::inline abi::detail

@@ -4,12 +4,14 @@
 
 #include <vector>
 
+#include "raft/check/trace_overview.h"
 #include "raft/check/trace_steps.h"
 #include "raft/sim/imported_trace.h"
 
 namespace check::inline abi::detail {
 
 // Timers are judged only if the trace has all AppendEntries. They give only warnings, because real clocks stall.
-std::vector<StepFinding> judge_progress(const sim::ImportedTrace& trace, bool has_all_heartbeats);
+std::vector<StepFinding> judge_progress(const sim::ImportedTrace& trace, const MessageTable& messages,
+                                        bool has_all_heartbeats);
 
 } // namespace check::inline abi::detail

@@ -8,6 +8,7 @@
 #include "raft/check/trace_overview.h"
 #include "raft/check/trace_progress.h"
 #include "raft/check/trace_states.h"
+#include "raft/check/trial.h"
 #include "raft/sim/imported_trace.h"
 #include "raft/step_check/figure2.h"
 
@@ -71,12 +72,12 @@ void add_if_first(const StepFinding& finding, StepFindings& findings) {
 class TraceWalk {
   public:
     TraceWalk(const sim::ImportedTrace& trace, const std::vector<ReportedStates>& states, const MessageTable& messages,
-              TracedMessages traced)
+              std::map<raft::Term, step_check::TermFacts> terms, TracedMessages traced)
         : trace_(trace),
           states_(states),
           messages_(messages),
           traced_(traced),
-          terms_(detail::facts_of_terms(states, messages)),
+          terms_(std::move(terms)),
           nodes_(states.size()) {
         for (raft::NodeId id = 0; id < nodes_.size(); ++id)
             open_mailbox(id);
@@ -466,15 +467,21 @@ StepFindings judge_steps(const sim::Config& config) {
     for (raft::NodeId node = 0; node < config.options.nodes; ++node)
         states.emplace_back(trace, node);
     const MessageTable messages(trace);
+    const auto terms = detail::facts_of_terms(states, messages);
 
-    const TraceWalk walk(trace, states, messages, messages.traced());
+    const TraceWalk walk(trace, states, messages, terms, messages.traced());
     const bool was_right = walk.traced() == messages.traced();
-    StepFindings findings = was_right ? walk.findings() : TraceWalk(trace, states, messages, walk.traced()).findings();
-    for (const StepFinding& finding : detail::judge_progress(trace, walk.traced().replication))
+    StepFindings findings =
+        was_right ? walk.findings() : TraceWalk(trace, states, messages, terms, walk.traced()).findings();
+    for (const StepFinding& finding : detail::judge_progress(trace, messages, walk.traced().replication))
         add_if_first(finding, findings);
     std::ranges::stable_sort(findings.wrong_steps, {}, &StepFinding::at);
     std::ranges::stable_sort(findings.warnings, {}, &StepFinding::at);
     return findings;
+}
+
+std::string_view property_of(const StepFinding& finding) {
+    return finding.info().has_rule() ? kWrongStep : id_of(finding);
 }
 
 std::string_view id_of(const StepFinding& finding) {

@@ -32,5 +32,7 @@ StepFindings judge_steps(const sim::Config& config);
 
 // Returns the id of the finding in files and on the command line: that of its rule, or "no_progress".
 std::string_view id_of(const StepFinding& finding);
+// Returns what stands for the finding in a list of violated properties: "wrong_step" or "no_progress".
+std::string_view property_of(const StepFinding& finding);
 
 } // namespace check::inline abi

@@ -52,10 +52,9 @@ std::vector<Violation> list_violations(const CheckedRun& run) {
                        "", place.file, place.line});
     };
     for (const check::StepFinding& finding : run.verdict.steps.wrong_steps) {
-        const bool has_rule = finding.info().has_rule();
-        add(has_rule ? check::kWrongStep : check::id_of(finding), finding.at, finding.step.node,
-            describe(finding, config), sim::Capabilities(config).place_of_line(finding.line));
-        if (has_rule) all.back().rule = check::id_of(finding);
+        add(check::property_of(finding), finding.at, finding.step.node, describe(finding, config),
+            sim::Capabilities(config).place_of_line(finding.line));
+        if (finding.info().has_rule()) all.back().rule = check::id_of(finding);
     }
     for (const check::Violation& violation : run.verdict.violations) {
         add(check::id_of(violation.property), violation.at, violation.node, describe(violation, config),

@@ -84,12 +84,10 @@ class StepJudge {
         return found == step_.terms.end() ? kNone : found->second;
     }
     NodeId leader_of(Term term) const { return static_cast<NodeId>(std::countr_zero(facts(term).leaders.bits())); }
-    // One line may stand for many steps, in which a candidate has won and has stepped down again.
+    // A candidate may have won without a line that says so, and may have stepped down again.
     bool may_lead(Term term) const {
         if (!facts(term).leaders.empty()) return facts(term).leaders.contains(step_.node);
-        const bool still_stands = after_.term == term && after_.role == Role::Candidate;
-        return facts(term).candidates.contains(step_.node) && !still_stands &&
-               (!has_elections(term) || votes_in(term).is_reached());
+        return facts(term).candidates.contains(step_.node) && (!has_elections(term) || votes_in(term).is_reached());
     }
     raft::Quorum votes_in(Term term) const {
         return quorum(mailbox_.received_in(term).voters.union_with({step_.node}));

@@ -48,8 +48,8 @@ constexpr auto kSlips = [] {
          "{node} appended entry {index} in term {term}, although it is not the leader and no leader has sent that "
          "entry"},
         {SentOtherEntry, "sent_other_entry", Step, Rule::AppendOnlyIfPreviousMatches,
-         "{node} told {peer} that entry {index} has term {other_term}, although in its own log it has term "
-         "{entry_term}"},
+         "{node} sent {peer} term {other_term} for entry {index}, although that entry has term {entry_term} in its own "
+         "log"},
         {StaleEntries, "stale_entries", Step, Rule::AppendOnlyFromCurrentTerm,
          "{node} accepted AppendEntries of term {other_term} from {peer}, although it was in term {term}"},
         {MissingPrevious, "missing_previous", Step, Rule::AppendOnlyIfPreviousMatches,
@@ -114,6 +114,8 @@ constexpr auto kSlips = [] {
          "Progress was not judged, because the trace reports a fault or repair only {duration} ms before “end”"},
         {EndWithoutMajority, "end_without_majority", Unjudged, {},
          "Progress was not judged, because the trace’s own faults leave no majority connected at “end”"},
+        {UnreportedCommits, "unreported_commits", Unjudged, {},
+         "Progress was not judged, because the trace reports a new commit index only when the log or the term changes"},
         // clang-format on
     });
 }();

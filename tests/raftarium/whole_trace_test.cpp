@@ -36,7 +36,7 @@ TEST(WholeTrace, is_read_with_the_names_of_figure_2_in_any_spelling) {
     EXPECT_THAT(after("B term=2 lastApplied=1"), HasSubstr("applied an entry beyond its commit index"));
     EXPECT_THAT(after("A log=[1,1] commitIndex=1; A matchIndex=[2,2,0]"),
                 StartsWith("violated: match_what_is_acknowledged"));
-    EXPECT_THAT(after("A>B AppendEntries Term=1 PrevLogIndex=1 PrevLogTerm=7"), HasSubstr("entry 1 has term 7"));
+    EXPECT_THAT(after("A>B AppendEntries Term=1 PrevLogIndex=1 PrevLogTerm=7"), HasSubstr("term 7 for entry 1"));
     EXPECT_THAT(after(R"(B Log=[{"Term":0},{"Term":1}])"), StartsWith("10 of 11 properties held"));
     EXPECT_THAT(after("B commitIndex=-1"), HasSubstr("commitIndex: is -1, expected an integer"));
     EXPECT_THAT(after(R"(B state={"term":2})"), HasSubstr("state: is an object"));

@@ -13,8 +13,9 @@ namespace tests {
 // Expands a script into lines of a trace. Its lines are separated by semicolons or line ends:
 //
 //   B term=1 log=[1]                    a line of state
-//   A>B AppendEntries term=1 entries=[] a message that is sent and delivered; "A-B" only sends it, "A<B" only delivers
-//   it event=kill node=B                   any other line
+//   A>B AppendEntries term=1 entries=[] a message that is sent and delivered
+//   A-B …, A<B …                        one that is only sent, or only delivered
+//   event=kill node=B                   any other line
 inline std::string expand_trace_script(std::string script) {
     std::ranges::replace(script, ';', '\n');
     std::string trace;
@@ -48,8 +49,9 @@ inline std::string expand_trace_script(std::string script) {
 }
 
 // A leads term 1 and has committed entry 1, which B has too. C has voted for A, and has an empty log. The script
-// follows, and then enough time that no line can be missing.
+// follows, and then enough time that no line can be missing. A script with a first line of its own stands alone.
 inline std::string trace_after_first_commit(const std::string& script) {
+    if (script.starts_with("event=cluster")) return expand_trace_script(script);
     return expand_trace_script(R"(event=cluster nodes=3
         A term=0 role=follower voted_for=null log=[] commit=0
         B term=0 role=follower voted_for=null log=[] commit=0
@@ -64,6 +66,11 @@ inline std::string trace_after_first_commit(const std::string& script) {
         B>A AppendEntriesReply term=1 success=true match_index=1; A commit=1 match={"B":1,"C":0}
         )" + script + (script.ends_with("event=end") ? "" : "; C at=1500"));
 }
+
+// The nodes write a line only when they save their state, so no line shows that entry 2 is committed.
+inline constexpr std::string_view kCommitsWhenItSaves = R"(event=cluster nodes=2
+    A term=1 role=leader log=[1] commit=0; B term=1 role=follower log=[1] commit=0
+    A log=[1,1] commit=1; B log=[1,1] commit=1;)";
 
 struct WrongStepCase {
     std::string_view slip;
@@ -122,7 +129,7 @@ inline std::vector<WrongStepCase> wrong_step_cases() {
         {"appended_as_follower", R"(B log=[1,{"term":1,"op":"x"}])",
          "B appended entry 2 in term 1, although it is not the leader and no leader has sent that entry"},
         {"sent_other_entry", "A>B AppendEntries term=1 prev_log_index=1 prev_log_term=7",
-         "A told B that entry 1 has term 7, although in its own log it has term 1"},
+         "A sent B term 7 for entry 1, although that entry has term 1 in its own log"},
         {"stale_entries",
          b_asks_c + "C term=2; A>C AppendEntries term=1 prev_log_index=0 prev_log_term=0 entries=[1]; C log=[1];"
                     "C>A AppendEntriesReply term=2 success=true match_index=1",
@@ -205,6 +212,8 @@ inline std::vector<WrongStepCase> wrong_step_cases() {
          "Progress was not judged, because the trace’s own faults leave no majority connected at “end”"},
         {"early_end", "at=1000 event=heal; at=1200 event=end",
          "Progress was not judged, because the trace reports a fault or repair only 200 ms before “end”"},
+        {"unreported_commits", std::string(kCommitsWhenItSaves) + "at=5000 event=end",
+         "Progress was not judged, because the trace reports a new commit index only when the log or the term changes"},
     };
 }
 

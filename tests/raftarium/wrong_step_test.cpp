@@ -49,6 +49,12 @@ TEST(WrongSteps, include_a_cluster_in_which_nothing_ever_happens) {
     EXPECT_THAT(raftarium::judge_trace(trace).text, HasSubstr("No node has led for 4000 ms"));
 }
 
+TEST(WrongSteps, include_an_entry_that_only_heartbeats_show_to_stay_uncommitted) {
+    const std::string heartbeat = "A-B AppendEntries at=4900 term=1 leader_commit=1; at=5000 event=end";
+    EXPECT_THAT(verdict_after_first_commit(std::string(tests::kCommitsWhenItSaves) + heartbeat).text,
+                HasSubstr("its entry 2 of that term has stayed uncommitted"));
+}
+
 TEST(WrongSteps, come_with_their_line_and_before_the_property_that_they_break) {
     const std::string trace = "starting\n" + tests::expand_trace_script(R"(event=cluster nodes=["alpha","bravo"]
         node=alpha term=1 role=leader log=[1] commit=0; node=bravo term=1 role=follower log=[1] commit=0
@@ -136,6 +142,15 @@ TEST(WrongSteps, are_not_found_in_what_a_correct_program_may_write) {
              "C term=1 log=[];" +
              sends_to_c + "C log=[1]; C>A AppendEntriesReply term=1 success=true match_index=1"},
         {"an election is in progress at the end", "B at=4900 term=2 role=candidate; A term=2; at=5000 event=end"},
+        {"only a follower reports the last commit",
+         sends_second + R"(B>A AppendEntriesReply term=1 success=true match_index=2
+            A>B AppendEntries term=1; B commit=2; at=5000 event=end)"},
+        {"only a message reports the last commit",
+         sends_second + "A-B AppendEntries term=1 leader_commit=2; at=5000 event=end"},
+        {"only a message reports the victory",
+         b_asks + "C term=2 voted_for=B; C>B RequestVoteReply term=2 vote_granted=true; B-C AppendEntries term=2; "
+                  "at=5000 event=end"},
+        {"it writes a line only when it saves", std::string(tests::kCommitsWhenItSaves) + "at=5000 event=end"},
         {"the leader's entry is new at the end", "A at=4900 log=[1,1]; at=5000 event=end"},
     };
     for (const auto& [reason, script] : scripts) {
