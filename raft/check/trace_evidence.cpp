@@ -1,6 +1,7 @@
 #include "raft/check/trace_evidence.h"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 #include <variant>
 
@@ -22,6 +23,23 @@ bool is_excluded(Property property, const sim::ImportedTrace& trace) {
         case Property::ElectedByMajority: return trace.source.doubts_leaders || trace.source.doubts_states;
         default: return trace.source.doubts_states;
     }
+}
+
+// A restored cluster uses its terms again, and differing clocks may put an old leader among the new ones. That is ruled
+// out only if both logs have the same restores, and equally many of them before the violation.
+bool may_lead_different_clusters(const Violation& violation, const sim::ImportedTrace& trace) {
+    std::map<NodeId, std::pair<int, int>> restores; // by node: those before the violation, and all
+    for (const sim::ImportedEvent& event : trace.events) {
+        const auto* step = std::get_if<sim::ImportedStep>(&event.payload);
+        const auto is_restore = [](const auto& reported) {
+            return reported.event.kind == raft::NodeEventKind::StartsFromBackup;
+        };
+        if (step == nullptr || std::ranges::none_of(step->node_events, is_restore)) continue;
+        restores[event.node].first += event.number < violation.event ? 1 : 0;
+        ++restores[event.node].second;
+    }
+    if (restores.empty()) return false;
+    return !restores.contains(violation.node) || restores[violation.node] != restores[violation.other];
 }
 
 bool may_have_entry(const raft::Log& log, raft::Index index, const raft::Entry& entry) {
@@ -330,7 +348,8 @@ Evidence weigh(const Violation& violation, const sim::World& world,
         case Property::ElectionSafety: {
             const bool is_hearsay = leads_by_hearsay(world, violation.node, violation.term) ||
                                     leads_by_hearsay(world, violation.other, violation.term);
-            return is_hearsay ? Evidence::Open : Evidence::Conclusive;
+            return is_hearsay || may_lead_different_clusters(violation, *world.config.imported) ? Evidence::Open
+                                                                                                : Evidence::Conclusive;
         }
         case Property::ElectedByMajority:
             return leads_by_hearsay(world, violation.node, violation.term) ? Evidence::Open : Evidence::Conclusive;

@@ -5,6 +5,7 @@
 #include <cstdlib>
 #include <map>
 #include <tuple>
+#include <utility>
 #include <vector>
 
 namespace file::inline abi::detail {
@@ -25,19 +26,18 @@ bool is_difference_of_zones(Time difference) {
 }
 
 // A restored or newly founded cluster uses the terms again, so one term may have had two elections.
-bool reuses_terms(const std::vector<RaftLine>& lines) {
-    return std::ranges::any_of(lines, [](const RaftLine& next) {
-        return starts_from_backup(next.line) || (next.restarts && next.line.term == 0);
-    });
+bool founds_cluster(const RaftLine& next) {
+    return starts_from_backup(next.line) || (next.restarts && next.line.term == 0);
 }
 
 class ClockComparison {
   public:
     explicit ClockComparison(const MemberLogs& logs) : logs_(logs) {
         for (const auto& [id, lines] : logs.raft_lines) {
-            may_reuse_terms_ = may_reuse_terms_ || reuses_terms(lines);
-            for (const RaftLine& line : lines)
+            for (const RaftLine& line : lines) {
+                if (founds_cluster(line)) foundings_[id].push_back(line);
                 observe(line);
+            }
         }
     }
 
@@ -87,13 +87,38 @@ class ClockComparison {
             for (const Time received_at : received) {
                 const Time delay = received_at - sent_at;
                 if (std::abs(delay) <= kMaxDelay) return;
-                if (found || (may_reuse_terms_ && !is_difference_of_zones(delay))) continue;
+                if (found ||
+                    !(is_same_cluster(sender, sent_at, receiver, received_at) || is_difference_of_zones(delay)))
+                    continue;
                 // No message arrives before it is sent.
                 if (delay < 0) found = {receiver, sender, -delay};
                 if (delay > 0 && cannot_be_late(key, sent_at, received_at)) found = {sender, receiver, delay};
             }
         }
         if (found && (!largest_ || found->amount > largest_->amount)) largest_ = found;
+    }
+
+    // Two logs with equally many restores show the same clusters in the same order. A member that starts without data
+    // may have joined either a new cluster or the old one.
+    bool is_same_cluster(const std::string& a, Time a_at, const std::string& b, Time b_at) const {
+        if (foundings_.empty()) return true;
+        const auto cluster = restores_of(a, a_at);
+        return cluster && cluster == restores_of(b, b_at);
+    }
+
+    // Returns how many restores the member's log has up to this time, and in all. Returns nullopt if it has none, or
+    // if the member has started without data by then.
+    std::optional<std::pair<int, int>> restores_of(const std::string& member, Time time) const {
+        const auto found = foundings_.find(member);
+        if (found == foundings_.end()) return std::nullopt;
+        std::pair<int, int> counts;
+        for (const RaftLine& start : found->second) {
+            const bool is_restore = starts_from_backup(start.line);
+            if (!is_restore && start.time <= time) return std::nullopt;
+            if (is_restore && start.time <= time) ++counts.first;
+            if (is_restore) ++counts.second;
+        }
+        return counts.second == 0 ? std::nullopt : std::optional(counts);
     }
 
     // A leader does not log the votes that arrive after it has won, so a voter whose clock is ahead only seems to be
@@ -130,7 +155,7 @@ class ClockComparison {
     }
 
     const MemberLogs& logs_;
-    bool may_reuse_terms_ = false;
+    std::map<std::string, std::vector<RaftLine>> foundings_; // by member
     std::map<Key, std::vector<Time>> sent_;
     std::map<Key, std::vector<Time>> received_;
     std::optional<ClockDifference> largest_;

@@ -82,6 +82,19 @@ TEST(EtcdClocks, agree_if_a_restored_cluster_uses_a_term_again) {
     EXPECT_EQ(difference_in(restore("a") + election_at("11:04:00") + first_vote), "");
 }
 
+TEST(EtcdClocks, that_differ_unnoticed_make_no_rival_of_a_leader_from_before_a_restore) {
+    const auto restore = [](const std::string& time, const std::string& id) {
+        return line_at(time, "newRaft " + id + " [peers: [a,b,c], term: 1]");
+    };
+    const std::string new_leader = restore("10:00:00", "a") + line_at("10:00:02", "a became leader at term 2");
+    const std::string other_leader = line_at("10:07:00", "b became leader at term 2");
+    const auto has_rivals = testing::Contains(StartsWith("election_safety"));
+    EXPECT_THAT(violations_in(converted(new_leader + other_leader)), testing::Not(has_rivals));
+    EXPECT_THAT(violations_in(converted(new_leader + other_leader + restore("10:20:00", "b"))),
+                testing::Not(has_rivals));
+    EXPECT_THAT(violations_in(converted(new_leader + restore("10:00:00", "b") + other_leader)), has_rivals);
+}
+
 TEST(EtcdClocks, of_real_logs_differ_only_if_one_is_shifted) {
     struct Logs {
         std::string folder;
@@ -92,7 +105,9 @@ TEST(EtcdClocks, of_real_logs_differ_only_if_one_is_shifted) {
              Logs{"etcd-3.5", "T19:0", {{"T19:3", "30 min"}, {"T18:3", "30 min"}, {"T20:0", "1 h"}, {"T11:0", "8 h"}}},
              Logs{"etcd-json", "T23:0", {{"T23:3", "30 min"}, {"T22:0", "1 h"}, {"T15:0", "8 h"}}},
              Logs{"etcd-text", " 15:5", {{" 15:2", "30 min"}, {" 16:5", "1 h"}, {" 23:5", "8 h"}, {" 07:5", "8 h"}}},
-             Logs{"etcd-restore", " 11:4", {{" 12:4", "1 h"}, {" 03:4", "8 h"}}},
+             Logs{"etcd-restore",
+                  " 11:4",
+                  {{" 12:4", "1 h"}, {" 03:4", "8 h"}, {" 11:3", "10 min"}, {" 13:5", "2 h 10 min"}}},
          }) {
         const std::vector logs{log_in(folder, "m1"), log_in(folder, "m2"), log_in(folder, "m3")};
         EXPECT_EQ(difference_in(logs[0] + logs[1] + logs[2]), "") << folder;
