@@ -1,6 +1,7 @@
 #include "raft/file/import/etcd_absences.h"
 
 #include <algorithm>
+#include <functional>
 #include <iterator>
 #include <map>
 #include <optional>
@@ -64,6 +65,13 @@ struct ObservedMember {
         const auto next = shutdowns.upper_bound(time);
         return next != shutdowns.begin() && first_after(starts, std::prev(next)->first) > time;
     }
+
+    // A new process writes some lines before it says that it starts.
+    bool follows_unseen_crash(Time start) const {
+        const std::optional<Time> last = last_at_or_before(lines, start - 3 * kTolerance);
+        const bool has_gap = last && first_after(lines, *last) >= start - kTolerance;
+        return has_gap && !is_down_at(*last + kTolerance) && first_after(missed, *last - kTolerance) > start;
+    }
 };
 
 class AbsenceFinder {
@@ -113,6 +121,15 @@ class AbsenceFinder {
         }
         std::ranges::stable_sort(found, {}, &PresenceChange::time);
         return found;
+    }
+
+    std::vector<std::string> unseen_crashes() const {
+        std::vector<std::string> ids;
+        for (const auto& [id, member] : members_) {
+            if (std::ranges::any_of(member.starts, std::bind_front(&ObservedMember::follows_unseen_crash, &member)))
+                ids.push_back(id);
+        }
+        return ids;
     }
 
   private:
@@ -190,7 +207,7 @@ class AbsenceFinder {
             if (line.kind == RaftKind::BecomesFollower || restarts) campaign_start.reset();
             if (line.kind == RaftKind::BecomesPreCandidate || line.kind == RaftKind::BecomesCandidate)
                 campaign_start = campaign_start.value_or(time);
-            if (line.kind != RaftKind::BecomesLeader) continue;
+            if (line.kind != RaftKind::BecomesLeader && line.kind != RaftKind::KnowsLeader) continue;
             for (auto& [id, member] : members_) {
                 const auto later = member.terms.upper_bound(time + kTolerance);
                 const bool is_in_older_term = later != member.terms.begin() && std::prev(later)->second < line.term;
@@ -212,8 +229,9 @@ class AbsenceFinder {
 
 } // namespace
 
-std::vector<PresenceChange> find_absences(const MemberLogs& logs, const std::vector<EarlierLeader>& earlier_leaders) {
-    return AbsenceFinder(logs, earlier_leaders).changes();
+Absences find_absences(const MemberLogs& logs, const std::vector<EarlierLeader>& earlier_leaders) {
+    const AbsenceFinder finder(logs, earlier_leaders);
+    return {finder.changes(), finder.unseen_crashes()};
 }
 
 } // namespace file::inline abi::detail

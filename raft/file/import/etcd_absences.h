@@ -18,7 +18,13 @@ struct PresenceChange {
     sim::Time time = 0;
 };
 
-// The changes of each member are sorted by time. A restart ends an absence without a change of its own.
-std::vector<PresenceChange> find_absences(const MemberLogs& logs, const std::vector<EarlierLeader>& earlier_leaders);
+struct Absences {
+    // Those of each member are sorted by time. A restart ends an absence without a change of its own.
+    std::vector<PresenceChange> changes;
+    // The members that restart after a gap in their logs, in which no line shows them to be absent.
+    std::vector<std::string> unseen_crashes;
+};
+
+Absences find_absences(const MemberLogs& logs, const std::vector<EarlierLeader>& earlier_leaders);
 
 } // namespace file::inline abi::detail

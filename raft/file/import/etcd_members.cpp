@@ -200,6 +200,7 @@ struct AuthoredLine {
     std::string author;
     sim::Time time = 0;
     std::size_t position = 0; // the number of process lines before it
+    std::size_t file = 0;
 };
 
 // Returns whether the members' lines alternate, instead of one log following the other.
@@ -215,12 +216,23 @@ bool are_logs_mixed(const std::vector<AuthoredLine>& lines) {
     return false;
 }
 
-// If the logs follow each other, a line without an author belongs to the member that wrote the line before, unless the
-// time steps back. If they are mixed, its position says nothing.
-void infer_authors(std::vector<EtcdProcessLine>& lines, const std::vector<AuthoredLine>& neighbors) {
-    if (neighbors.empty() || are_logs_mixed(neighbors)) return;
+// One file may hold several logs. If they follow each other, a line without an author belongs to the member that wrote
+// the line before, unless the time steps back. If they are mixed, its position says nothing.
+void infer_authors(std::vector<EtcdProcessLine>& lines, const std::vector<AuthoredLine>& authored) {
+    std::map<std::size_t, std::vector<AuthoredLine>> by_file;
+    for (const AuthoredLine& line : authored)
+        by_file[line.file].push_back(line);
+    std::set<std::size_t> mixed;
+    for (const auto& [file, neighbors] : by_file) {
+        if (are_logs_mixed(neighbors)) mixed.insert(file);
+    }
     for (std::size_t i = 0; i < lines.size(); ++i) {
-        if (!lines[i].author.empty()) continue;
+        if (!lines[i].author.empty() || mixed.contains(lines[i].file)) continue;
+        const std::vector<AuthoredLine>& neighbors = by_file[lines[i].file];
+        if (neighbors.empty()) {
+            lines[i].author = "file " + std::to_string(lines[i].file);
+            continue;
+        }
         const auto next = std::ranges::upper_bound(neighbors, i, {}, &AuthoredLine::position);
         const AuthoredLine& before = next == neighbors.begin() ? *next : *std::prev(next);
         const AuthoredLine& after = next == neighbors.end() ? before : *next;
@@ -321,7 +333,7 @@ bool starts_from_backup(const EtcdServerLine& line) {
     return line.kind == Kind::Starts && line.term == 1 && !line.voters.empty();
 }
 
-MemberLogs read_member_logs(std::string_view text, Conversion& conversion) {
+MemberLogs read_member_logs(std::string_view text, std::span<const std::size_t> first_lines, Conversion& conversion) {
     MemberLogs logs;
     std::vector<AuthoredLine> authored_lines;
     RaftLines raft_lines;
@@ -329,11 +341,12 @@ MemberLogs read_member_logs(std::string_view text, Conversion& conversion) {
     std::size_t skipped = 0;
     sim::Time time = 0; // a line without a time has that of the line before
     bool has_fractions = false;
-    for_each_line(text, [&](std::string_view text_line, std::size_t) {
+    for_each_line(text, [&](std::string_view text_line, std::size_t number) {
+        const auto file = static_cast<std::size_t>(std::ranges::upper_bound(first_lines, number) - first_lines.begin());
         if (auto line = read_etcd_server_line(text_line)) {
             time = line->time.value_or(time);
             has_fractions = has_fractions || time % sim::kSecond != 0;
-            if (!line->node.empty()) authored_lines.push_back({line->node, time, logs.process_lines.size()});
+            if (!line->node.empty()) authored_lines.push_back({line->node, time, logs.process_lines.size(), file});
             if (!raft_lines.empty() && merge_repeated_panic(raft_lines.back(), *line)) return;
             if (line->node.empty()) panic_positions[raft_lines.size()] = authored_lines.size();
             raft_lines.push_back({std::move(*line), time});
@@ -348,7 +361,9 @@ MemberLogs read_member_logs(std::string_view text, Conversion& conversion) {
         if (!text_line.empty() && (!line || line->kind == EtcdProcessLine::Kind::Other)) ++skipped;
         if (!line) return;
         line->time = line->time.value_or(time);
-        if (!line->author.empty()) authored_lines.push_back({line->author, *line->time, logs.process_lines.size()});
+        line->file = file;
+        if (!line->author.empty())
+            authored_lines.push_back({line->author, *line->time, logs.process_lines.size(), file});
         logs.process_lines.push_back(std::move(*line));
     });
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -19,7 +20,8 @@ struct RaftLine {
 
 struct MemberLogs {
     std::map<std::string, std::vector<RaftLine>> raft_lines; // by id; none is empty
-    // Sorted by time. Each has a time, and an author if the line or its position in the text shows it.
+    // Sorted by time. Each has a time, and an author if the line or its position in the text shows it. A file that
+    // names no author at all gets one that is no member's id.
     std::vector<EtcdProcessLine> process_lines;
 };
 
@@ -27,7 +29,7 @@ struct MemberLogs {
 // 1, because no leader is elected before term 2.
 bool starts_from_backup(const EtcdServerLine& line);
 
-// Adds notes to `conversion` about the lines that are left out or reordered.
-MemberLogs read_member_logs(std::string_view text, Conversion& conversion);
+// Adds notes to `conversion` about the lines that are left out or reordered. For `first_lines`, see convert().
+MemberLogs read_member_logs(std::string_view text, std::span<const std::size_t> first_lines, Conversion& conversion);
 
 } // namespace file::inline abi::detail

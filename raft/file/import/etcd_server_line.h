@@ -5,6 +5,7 @@
 //   Mar 02 10:00:03 host etcd[712]: 8e9e05c52164694d became leader at term 8
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -82,8 +83,9 @@ struct EtcdProcessLine {
 
     Kind kind = Kind::Other;
     std::optional<sim::Time> time;
-    std::string author;  // an id; most lines have none
-    std::string subject; // the id of the peer, or else the member's own name; may be empty
+    std::string author;   // an id; most lines have none
+    std::string subject;  // the id of the peer, or else the member's own name; may be empty
+    std::size_t file = 0; // which of the given files has it
 };
 
 // Returns nullopt for a line of no known kind that does not name its author either.

@@ -145,8 +145,8 @@ Json comparison_of_logs(const EtcdServerLine& line) {
 
 class ServerLogConverter {
   public:
-    ConversionResult run(std::string_view text) {
-        const detail::MemberLogs logs = detail::read_member_logs(text, result_);
+    ConversionResult run(std::string_view text, std::span<const std::size_t> first_lines) {
+        const detail::MemberLogs logs = detail::read_member_logs(text, first_lines, result_);
         std::vector<Record> records = merged_lines(logs);
         if (records.empty()) {
             return Problem{"line 1",
@@ -184,7 +184,8 @@ class ServerLogConverter {
             result_.source.clock_start = std::max<sim::Time>(start_ + first_timed->line.zone, 0);
         for (const std::string& id : names_)
             result_.source.labels.push_back(label_of(id, logs.process_lines));
-        std::vector<PresenceChange> changes = detail::find_absences(logs, earlier_leaders);
+        auto [changes, unseen_crashes] = detail::find_absences(logs, earlier_leaders);
+        note_unseen_crashes(unseen_crashes, logs.process_lines);
         for (const EarlierLeader& leader : earlier_leaders)
             postpone_absence(leader, changes);
         if (clocks) {
@@ -225,6 +226,19 @@ class ServerLogConverter {
             return without_omitted(voters);
         }
         return {};
+    }
+
+    void note_unseen_crashes(const std::vector<std::string>& ids, const std::vector<detail::EtcdProcessLine>& lines) {
+        std::vector<std::string> labels;
+        for (const std::string& id : without_omitted(ids))
+            labels.push_back(label_of(id, lines));
+        if (labels.empty()) return;
+        const std::string members = raft::join(labels, ", ");
+        result_.add_note({"unseen_crash",
+                          "no line shows when these members had stopped before a restart, so their last state is shown "
+                          "until then: " +
+                              members,
+                          {members}});
     }
 
     // Of the properties that server logs can show, only those about leaders need the logs of several members.
@@ -562,8 +576,8 @@ class ServerLogConverter {
 
 } // namespace
 
-ConversionResult convert_etcd_server_log(std::string_view text) {
-    return ServerLogConverter().run(text);
+ConversionResult convert_etcd_server_log(std::string_view text, std::span<const std::size_t> first_lines) {
+    return ServerLogConverter().run(text, first_lines);
 }
 
 } // namespace file::inline abi

@@ -8,6 +8,6 @@
 
 namespace file::inline abi {
 
-ConversionResult convert_etcd_server_log(std::string_view text);
+ConversionResult convert_etcd_server_log(std::string_view text, std::span<const std::size_t> first_lines);
 
 } // namespace file::inline abi

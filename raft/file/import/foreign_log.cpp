@@ -44,11 +44,11 @@ bool is_raft_rs_line(std::string_view line) {
     return has_any_of(line, {"raft_id"}) && has_any_of(line, {"raft.rs:", "raft::raft", "region_id", " at term "});
 }
 
-ConversionResult convert_text(ForeignLog kind, std::string_view text) {
+ConversionResult convert_text(ForeignLog kind, std::string_view text, std::span<const std::size_t> first_lines) {
     switch (kind) {
         case ForeignLog::Dslogs: return convert_dslogs(text);
         case ForeignLog::Etcd:
-            return is_only_etcd_server_log(text) ? convert_etcd_server_log(text) : convert_etcd(text);
+            return is_only_etcd_server_log(text) ? convert_etcd_server_log(text, first_lines) : convert_etcd(text);
         case ForeignLog::Tlc: return convert_tlc(text);
     }
     return {};
@@ -124,8 +124,8 @@ bool looks_like_run(std::string_view text) {
            find_unsupported_log(text);
 }
 
-ConversionResult convert(ForeignLog kind, std::string_view log) {
-    ConversionResult result = convert_text(kind, normalize_log(log));
+ConversionResult convert(ForeignLog kind, std::string_view log, std::span<const std::size_t> first_lines) {
+    ConversionResult result = convert_text(kind, normalize_log(log), first_lines);
     if (auto* conversion = std::get_if<Conversion>(&result)) {
         detail::add_to_header(conversion->source, conversion->events);
         for (Conversion& test : conversion->other_tests)

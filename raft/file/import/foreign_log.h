@@ -5,6 +5,7 @@
 #include <array>
 #include <cstddef>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -52,6 +53,7 @@ struct Conversion {
 };
 
 using ConversionResult = std::variant<Conversion, Problem>;
-ConversionResult convert(ForeignLog kind, std::string_view log);
+// If the log is made of several files, `first_lines` has the number of the first line of each, in order and from 1.
+ConversionResult convert(ForeignLog kind, std::string_view log, std::span<const std::size_t> first_lines = {});
 
 } // namespace file::inline abi

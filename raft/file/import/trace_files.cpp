@@ -111,7 +111,11 @@ ImportResult import_conversion(Conversion conversion, const std::string& file) {
 
 ImportResult import_logs(std::span<const TraceFile> files, ForeignLog format) {
     const MergedText merged = concatenate(files);
-    ConversionResult converted = convert(format, merged.text);
+    std::vector<std::size_t> first_lines;
+    for (std::size_t line = 1; line <= merged.sources.size(); ++line) {
+        if (merged.sources[line - 1].line == 1) first_lines.push_back(line);
+    }
+    ConversionResult converted = convert(format, merged.text, first_lines);
     if (const auto* problem = std::get_if<Problem>(&converted))
         return locate(find_unsupported_log(merged.text).value_or(*problem), merged, files);
     return import_conversion(std::get<Conversion>(std::move(converted)), files.front().name);

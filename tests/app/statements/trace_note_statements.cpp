@@ -232,6 +232,18 @@ ComposedLog server_logs_in_two_zones(sim::Random& random) {
             {{"unlisted_members", {}}, {"clocks_differ", {"b2, a1", fmt::format("{} h", hours)}}}};
 }
 
+// The member restarts after some seconds. Its log may say that it has shut down.
+ComposedLog server_log_with_restart(sim::Random& random) {
+    ComposedLog log{"raft2024/01/02 10:00:00 INFO: a1 became leader at term 2\n", {{"unlisted_members", {}}}};
+    if (random.chance(50)) {
+        log.text += "2024-01-02 10:00:00.500000 N | pkg/osutil: received terminated signal, shutting down...\n";
+    } else {
+        log.notes["unseen_crash"] = {"a1"};
+    }
+    log.text += fmt::format("raft2024/01/02 10:00:{} INFO: newRaft a1 [peers: [], term: 2]\n", random.between(10, 59));
+    return log;
+}
+
 void check_server_log(Moment& moment, const ComposedLog& log) {
     const auto imported = file::import_files(std::vector{file::TraceFile{"run.log", log.text}}, std::nullopt);
     ASSERT_TRUE(std::holds_alternative<file::ImportedRun>(imported)) << log.text;
@@ -243,6 +255,7 @@ void check_server_notes(Moment& moment) {
     sim::Random random(moment.seed());
     check_server_log(moment, server_log_of_leader(random));
     check_server_log(moment, server_logs_in_two_zones(random));
+    check_server_log(moment, server_log_with_restart(random));
 }
 
 // A leads a random term and has some entries of the term before. Then it makes one mistake, which the key describes.

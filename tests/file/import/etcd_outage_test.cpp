@@ -4,6 +4,7 @@
 #include <gmock/gmock.h>
 
 #include "raft/file/import/date_time.h"
+#include "raft/file/import/trace_files.h"
 #include "raft/file/text/typed_text.h"
 #include "raft/sim/membership.h"
 #include "tests/file/import/conversion_helpers.h"
@@ -160,6 +161,28 @@ TEST(EtcdExcerpt, shows_other_members_by_their_messages_and_connections) {
             "2024/03/02 10:00:07 a [logterm: 9, index: 5] sent vote request to b at term 10\n"
             "2024/03/02 10:00:09 a state.commit 5 is out of range [0, 3]\n")),
         testing::IsSupersetOf({"C falls_silent", "B is_named_leader", "A message_sent", "A has_lost_entries"}));
+}
+
+TEST(EtcdExcerpt, that_names_no_author_is_not_taken_for_a_part_of_the_previous_file) {
+    const std::vector<TraceFile> files{
+        {"a.log", "raft2024/03/02 10:00:00 INFO: a became leader at term 2\n"},
+        {"b.log",
+         "2024-03-02 10:00:05.233206 N | pkg/osutil: received terminated signal, shutting down...\n"
+         "2024-03-02 10:00:05.234678 I | rafthttp: peer a became inactive (message send to peer failed)\n"}};
+    const auto run = std::get<ImportedRun>(import_files(files, ForeignLog::Etcd));
+    EXPECT_THAT(events_in(run.scenario), testing::ElementsAre("A becomes_leader"));
+}
+
+TEST(EtcdExcerpt, shows_a_leader_as_silent_once_another_member_names_its_successor) {
+    EXPECT_THAT(events_in(converted("2024/03/02 10:00:00 a became leader at term 2\n"
+                                    "2024/03/02 10:00:30 raft.node: b elected leader c at term 3\n")),
+                testing::Contains("A falls_silent"));
+}
+
+TEST(EtcdExcerpt, says_if_no_line_shows_when_a_member_crashed) {
+    const auto has_note = testing::Contains(testing::StartsWith("no line shows when these members had stopped"));
+    EXPECT_THAT(conversion_of(text_in("etcd-text", "m3.log")).notes, has_note);
+    EXPECT_THAT(conversion_of(logs_in("etcd-text")).notes, testing::Not(has_note));
 }
 
 TEST(EtcdRestore, is_named_in_each_log_and_makes_no_second_leader_of_a_term) {
