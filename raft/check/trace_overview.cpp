@@ -74,8 +74,10 @@ std::map<raft::Term, step_check::TermFacts> facts_of_terms(const std::vector<Rep
         }
     }
     for (sim::MessageId id = 1; id <= messages.size(); ++id) {
-        if (!messages.given(id).last_log || !messages.given(id).term) continue;
+        if (!messages.given(id).term) continue;
         const raft::Message& message = messages.message(id);
+        if (std::holds_alternative<raft::AppendEntries>(message.body)) terms[message.term].senders.insert(message.from);
+        if (!messages.given(id).last_log) continue;
         const auto& request = std::get<raft::RequestVote>(message.body);
         raise(message.term, message.from, {request.last_log_term, request.last_log_index});
     }

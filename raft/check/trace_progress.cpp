@@ -58,7 +58,8 @@ class ProgressWalk {
         const bool votes = after.voted_for != raft::kNobody && (is_new_term || before->voted_for != after.voted_for);
         if (before != nullptr && after.role == raft::Role::Candidate && is_new_term && !has_pre_votes_)
             waits_.push_back(event.at - node.timer_since);
-        if (is_new_role || votes || before->configuration != after.configuration) restart_timer(event.node, event);
+        if (is_new_term || is_new_role || votes || before->configuration != after.configuration)
+            restart_timer(event.node, event);
         if (is_new_term || is_new_role) {
             node.appends.clear();
             node.has_won = false;
@@ -191,7 +192,7 @@ class ProgressWalk {
 
     // --- Timers ---
 
-    // A leader's timer restarts when it sends, and another node's when it hears a leader, votes or campaigns.
+    // A leader's timer restarts when it sends, and another node's when it hears a leader, votes or enters a term.
     void restart_timer(raft::NodeId id, const sim::ImportedEvent& event) {
         Node& node = nodes_[id];
         const sim::Time duration = event.at - std::exchange(node.timer_since, event.at);

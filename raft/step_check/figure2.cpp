@@ -87,7 +87,10 @@ class StepJudge {
     // A candidate may have won without a line that says so, and may have stepped down again.
     bool may_lead(Term term) const {
         if (!facts(term).leaders.empty()) return facts(term).leaders.contains(step_.node);
-        return facts(term).candidates.contains(step_.node) && (!has_elections(term) || votes_in(term).is_reached());
+        if (!facts(term).candidates.contains(step_.node)) return false;
+        if (has_elections(term)) return votes_in(term).is_reached();
+        const bool still_stands = after_.term == term && after_.role == Role::Candidate;
+        return !still_stands || facts(term).senders == raft::NodeSet{step_.node};
     }
     raft::Quorum votes_in(Term term) const {
         return quorum(mailbox_.received_in(term).voters.union_with({step_.node}));

@@ -32,6 +32,7 @@ struct NodeState {
 struct TermFacts {
     raft::NodeSet candidates;
     raft::NodeSet leaders;
+    raft::NodeSet senders; // of AppendEntries
     // The leader's last log in the term; null if it is unknown, or if several nodes lead.
     const raft::Log* leader_log = nullptr;
     raft::NodeSet elected; // those leaders that have won by the time of the step

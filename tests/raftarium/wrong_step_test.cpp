@@ -185,11 +185,11 @@ TEST(WrongSteps, are_not_found_between_the_assignments_of_a_new_term) {
             std::string whole = start;
             std::string changes = start;
             std::array state = from;
-            int at = 100;
+            int tenths = 0;
             for (const std::size_t key : order) {
                 state.at(key) = to.at(key);
-                const std::string line = node + " at=" + std::to_string(at += 20) + ' ';
-                const std::string other_thread = ";A-B AppendEntries term=1;";
+                const std::string line = node + " at=100." + std::to_string(++tenths) + ' ';
+                const std::string other_thread = ";A-B AppendEntries at=100 term=1; A at=100 event=timer_fires;";
                 whole += line + raft::join(state, " ") + other_thread;
                 changes += line + to.at(key) + other_thread;
             }
@@ -201,18 +201,36 @@ TEST(WrongSteps, are_not_found_between_the_assignments_of_a_new_term) {
     }
 }
 
+// No line of these nodes changes more than one value, so a step of theirs may take up to 100 ms.
+const std::string kVotesByAssignments = R"(event=cluster nodes=3
+    A term=1 role=follower voted_for=null; B term=1 role=follower voted_for=null; C term=1 role=follower voted_for=null
+    A role=candidate; A voted_for=A; B voted_for=A; A role=leader;)";
+
+TEST(WrongSteps, are_not_found_between_slow_assignments) {
+    for (const std::string script :
+         {"B at=100 voted_for=null; B at=199 term=2", "B at=100 term=2 voted_for=A; B at=199 voted_for=null",
+          "A at=100 term=2 role=candidate voted_for=A; B at=101 term=2 voted_for=A; A at=102 role=leader;"
+          "B at=150 voted_for=C; B at=151 term=3 voted_for=C; C at=152 term=2 voted_for=null"}) {
+        const raftarium::Verdict verdict = verdict_after_first_commit(kVotesByAssignments + script);
+        EXPECT_TRUE(verdict.passed()) << script << ": " << verdict.text;
+    }
+}
+
 TEST(WrongSteps, are_found_in_a_state_that_lasts_or_that_others_have_seen) {
+    EXPECT_THAT(verdict_after_first_commit("B at=100 term=2 voted_for=A; B at=110 voted_for=C").text,
+                HasSubstr("; one_vote_per_term at"))
+        << "this program has shown that it writes whole steps";
     const std::vector<std::pair<std::string, std::string>> scripts{
         {"B at=100 voted_for=null; B at=200 term=2", "B erased its vote for A within term 1"},
+        {"B voted_for=null; B at=200 term=2", "B erased its vote for A within term 1"},
         {"B voted_for=null; event=kill node=B; B term=2", "B erased its vote for A within term 1"},
         {"B voted_for=null; B voted_for=C; B term=2", "B erased its vote for A within term 1"},
         {"B voted_for=C; B-C RequestVoteReply term=1 vote_granted=true; B term=2", "B voted for C in term 1"},
-        {"event=restart node=B; B term=1 voted_for=null; B term=2", "B restarted without its vote for A"},
-        {"A term=2 role=leader; A-B AppendEntries term=2; A role=follower",
-         "A went from term 1 to term 2, but remained"},
+        {"event=restart node=B; B term=1 voted_for=null; B term=2", "vote_erased"},
+        {"A term=2 role=candidate voted_for=A; A<B RequestVote term=2; A voted_for=B", "A voted for B in term 2"},
     };
     for (const auto& [script, sentence] : scripts)
-        EXPECT_THAT(verdict_after_first_commit(script).text, HasSubstr(sentence)) << script;
+        EXPECT_THAT(verdict_after_first_commit(kVotesByAssignments + script).text, HasSubstr(sentence)) << script;
 }
 
 TEST(WrongSteps, are_found_in_states_alone) {
@@ -227,6 +245,11 @@ TEST(WrongSteps, are_found_in_states_alone) {
     EXPECT_EQ(first_rule("A commit=1; C term=2 log=[1]"), ""); // its copy may have been reported late
     EXPECT_EQ(first_rule(R"(A log=[1,2] commit=2; A match={"B":1,"C":0})"), "commit_only_on_majority");
     EXPECT_EQ(first_rule(R"(B term=2 log=[1,2]; A log=[1,2] commit=2; A match={"B":2,"C":0})"), "");
+    EXPECT_EQ(
+        first_rule(
+            "B term=3 role=candidate; C term=3 role=candidate; B-A AppendEntries term=3; C-A AppendEntries term=3"),
+        "append_only_as_leader");
+    EXPECT_EQ(first_rule("B term=3 role=candidate; B-A AppendEntries term=3"), ""); // it may not report its victory
     EXPECT_EQ(first_rule("C term=3 role=candidate; B term=3 voted_for=C"), "vote_only_if_up_to_date");
     EXPECT_EQ(first_rule("C term=3 role=candidate; B term=3 voted_for=C; C log=[1]"), "");
 }

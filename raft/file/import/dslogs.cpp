@@ -543,7 +543,9 @@ ConversionResult convert_dslogs(std::string_view text) {
         const std::string count = std::to_string(tests.size());
         const std::string name = test.name.empty() ? "" : ": " + test.name;
         return {
-            {id, "contains " + count + " tests, which were all checked; the " + choice + " is used" + name, {count}}};
+            {id,
+             "contains " + count + " tests with debug lines, which were all checked; the " + choice + " is used" + name,
+             {count}}};
     };
     std::vector<Conversion> conversions;
     bool is_understood = false;

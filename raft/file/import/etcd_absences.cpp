@@ -66,7 +66,8 @@ struct ObservedMember {
         return next != shutdowns.begin() && first_after(starts, std::prev(next)->first) > time;
     }
 
-    // A new process writes some lines before it says that it starts.
+    // A gap of under three seconds does not matter. It ends a little before `start`, with the new process's first
+    // lines.
     bool follows_unseen_crash(Time start) const {
         const std::optional<Time> last = last_at_or_before(lines, start - 3 * kTolerance);
         const bool has_gap = last && first_after(lines, *last) >= start - kTolerance;

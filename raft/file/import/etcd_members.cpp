@@ -271,9 +271,13 @@ class PanicAuthors {
         }
     }
 
-    // `position` is the number of authored lines before the panic.
-    std::string author_of(const RaftLine& panic, std::size_t position) const {
-        std::set<std::string> suspects = are_mixed_ ? std::set<std::string>() : neighbors_of(panic, position);
+    struct Place {
+        std::size_t position = 0; // the number of authored lines before the panic
+        std::size_t file = 0;
+    };
+
+    std::string author_of(const RaftLine& panic, Place place) const {
+        std::set<std::string> suspects = are_mixed_ ? std::set<std::string>() : neighbors_of(panic, place);
         std::erase_if(suspects, [&](const std::string& id) { return runs_on(members_.at(id), panic.time); });
         if (suspects.size() != 1) suspects = started_with_its_index(panic);
         return suspects.size() == 1 ? *suspects.begin() : "unnamed";
@@ -297,7 +301,8 @@ class PanicAuthors {
     }
 
     // The author's lines follow the panic if the newest line comes first, or if the excerpt begins with it.
-    std::set<std::string> neighbors_of(const RaftLine& panic, std::size_t position) const {
+    std::set<std::string> neighbors_of(const RaftLine& panic, Place place) const {
+        const auto [position, file] = place;
         std::set<std::string> ids;
         for (std::size_t i = std::max<std::size_t>(position, 1) - 1; i <= position && i < authored_.size(); ++i) {
             const AuthoredLine& neighbor = authored_[i];
@@ -306,7 +311,7 @@ class PanicAuthors {
             const auto next = lines.upper_bound(neighbor.time + sim::kSecond);
             const bool is_last_before = next == lines.end() || *next > panic.time;
             const bool is_recent = std::abs(neighbor.time - panic.time) <= kMaxQuiet || members_.size() == 1;
-            if (is_last_before && is_recent) ids.insert(neighbor.author);
+            if (neighbor.file == file && is_last_before && is_recent) ids.insert(neighbor.author);
         }
         return ids;
     }
@@ -337,7 +342,7 @@ MemberLogs read_member_logs(std::string_view text, std::span<const std::size_t> 
     MemberLogs logs;
     std::vector<AuthoredLine> authored_lines;
     RaftLines raft_lines;
-    std::map<std::size_t, std::size_t> panic_positions; // from the position in raft_lines to that in authored_lines
+    std::map<std::size_t, PanicAuthors::Place> panics; // by the position in raft_lines
     std::size_t skipped = 0;
     sim::Time time = 0; // a line without a time has that of the line before
     bool has_fractions = false;
@@ -348,7 +353,7 @@ MemberLogs read_member_logs(std::string_view text, std::span<const std::size_t> 
             has_fractions = has_fractions || time % sim::kSecond != 0;
             if (!line->node.empty()) authored_lines.push_back({line->node, time, logs.process_lines.size(), file});
             if (!raft_lines.empty() && merge_repeated_panic(raft_lines.back(), *line)) return;
-            if (line->node.empty()) panic_positions[raft_lines.size()] = authored_lines.size();
+            if (line->node.empty()) panics[raft_lines.size()] = {authored_lines.size(), file};
             raft_lines.push_back({std::move(*line), time});
             return;
         }
@@ -372,10 +377,10 @@ MemberLogs read_member_logs(std::string_view text, std::span<const std::size_t> 
         std::ranges::find_if(raft_lines, [](const RaftLine& line) { return line.line.time.has_value(); });
     if (first_timed != raft_lines.end())
         std::for_each(raft_lines.begin(), first_timed, [&](RaftLine& line) { line.time = first_timed->time; });
-    if (!panic_positions.empty()) {
+    if (!panics.empty()) {
         const PanicAuthors authors(authored_lines, raft_lines, logs.process_lines);
-        for (const auto& [panic, position] : panic_positions)
-            raft_lines[panic].line.node = authors.author_of(raft_lines[panic], position);
+        for (const auto& [panic, place] : panics)
+            raft_lines[panic].line.node = authors.author_of(raft_lines[panic], place);
     }
     for (RaftLine& current : raft_lines) {
         if (current.line.kind == Kind::Redundant) continue;

@@ -6,8 +6,8 @@
 #include <string_view>
 #include <utility>
 
+#include "raft/file/import/trace_fields.h"
 #include "raft/file/import/trace_names.h"
-#include "raft/file/import/trace_reader.h"
 #include "raft/file/text/field.h"
 #include "raft/file/text/json_value.h"
 #include "raft/file/text/splitter.h"

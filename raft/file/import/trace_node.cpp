@@ -6,6 +6,7 @@
 
 #include "raft/core/foreign_command.h"
 #include "raft/file/import/inferred_events.h"
+#include "raft/file/import/trace_fields.h"
 #include "raft/file/import/trace_log.h"
 #include "raft/sim/disk_check.h"
 
@@ -57,15 +58,6 @@ raft::Index read_index(const Field& field) {
 }
 
 } // namespace
-
-raft::Role read_role(const Field& field) {
-    constexpr std::string_view kExpected = "\"follower\", \"candidate\" or \"leader\"";
-    const std::string name = field.name(kExpected);
-    if (name == "leader") return raft::Role::Leader;
-    if (name == "candidate") return raft::Role::Candidate;
-    if (name != "follower") field.reject(kExpected);
-    return raft::Role::Follower;
-}
 
 // --- TraceNode ---
 

@@ -45,8 +45,6 @@ struct ReceivedEntries {
     raft::LogSlice entries;
 };
 
-raft::Role read_role(const Field& field);
-
 // Tracks the known state of one node of an imported trace, and updates it line by line.
 class TraceNode {
   public:

@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "raft/file/import/conversion_header.h"
-#include "raft/file/import/date_time.h"
+#include "raft/file/import/trace_fields.h"
 #include "raft/file/import/trace_votes.h"
 #include "raft/file/scenario/input_groups.h"
 #include "raft/file/text/numbers.h"
@@ -109,11 +109,6 @@ std::size_t count_events(const auto&) {
     return 1;
 }
 
-std::optional<DateTime> date_in(const Field& field) {
-    const auto* string = std::get_if<std::string>(&field.value()->value);
-    return string != nullptr ? read_date_time(*string) : std::nullopt;
-}
-
 bool is_about_silence(std::optional<raft::NodeEventKind> kind) {
     return kind == raft::NodeEventKind::FallsSilent || kind == raft::NodeEventKind::IsHeardAgain;
 }
@@ -135,25 +130,6 @@ bool confirms_log(std::optional<raft::NodeEventKind> kind, const Fields& line, c
 }
 
 } // namespace
-
-sim::Time read_timestamp(const Field& field) {
-    const auto date = date_in(field);
-    if (date && date->rest.empty()) return date->time;
-    std::string text = number_in(*field.value()).value_or("");
-    const std::size_t point = text.find('.');
-    const bool lacks_exponent = text.find_first_of("eE") == std::string::npos;
-    constexpr std::size_t kKeptDecimals = 3; // parse_milliseconds() rejects anything finer than a microsecond
-    if (point != std::string::npos && lacks_exponent) text.resize(std::min(text.size(), point + 1 + kKeptDecimals));
-    const auto time = parse_milliseconds(text);
-    if (const auto* parsed = std::get_if<sim::Time>(&time)) return *parsed;
-    field.reject("a number of ms, or a time such as \"2024-03-02T10:00:01.5Z\"");
-    return 0;
-}
-
-std::string kind_of_event(const Fields& line) {
-    const Field event = line["event"];
-    return event.present() ? event.name("an event's name") : "state";
-}
 
 bool reports_node_state(std::string_view kind) {
     const auto event = raft::value_named<raft::NodeEventKind>(raft::kNodeEventNames, kind);
@@ -239,10 +215,6 @@ std::optional<Problem> TraceReader::read_lines(TraceLines& lines, std::string& t
 
 void TraceReader::read_event(const Fields& line, const LinesAhead& line_at) {
     const std::string kind = kind_of_event(line);
-    if (kind == "state" && line["node"].present()) {
-        const auto node = cluster_.names.find(*line["node"].value());
-        if (node && running_.contains(*node)) join_split_step(nodes_[*node].node(), line_at, cluster_);
-    }
     if (kind == sim::kDiskWritten && line["node"].present()) {
         if (const auto node = cluster_.names.find(*line["node"].value()))
             nodes_[*node].read_disk_write(line, cluster_.names);
@@ -250,6 +222,11 @@ void TraceReader::read_event(const Fields& line, const LinesAhead& line_at) {
     const bool is_frequent = kind == "state" || kind.starts_with("message_");
     if (!is_frequent && is_ignored_event(kind)) return;
     advance_time(line["at"]);
+    if (kind == "state" && line["node"].present()) {
+        const auto node = cluster_.names.find(*line["node"].value());
+        if (node && running_.contains(*node))
+            split_steps_.join(nodes_[*node].node(), written_time_ + start_time_.value_or(0), line_at, cluster_);
+    }
     if (kind == "message_sent") {
         read_send(line);
     } else if (kind == "message_delivered" || kind == "message_lost") {

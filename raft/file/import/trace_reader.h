@@ -23,12 +23,6 @@
 
 namespace file::inline abi {
 
-// Reads the time of a line: milliseconds with any number of decimals, or a date. Truncates it to microseconds.
-sim::Time read_timestamp(const Field& field);
-
-// Returns the name of the line's event in lower case, or "state" if it has none.
-std::string kind_of_event(const Fields& line);
-
 // Returns whether a line with this event, or with none, is a node's own report. Lines about messages, timers, processes
 // and links may name a node too, but say nothing about its state.
 bool reports_node_state(std::string_view kind);
@@ -92,6 +86,7 @@ class TraceReader {
     TraceMessages messages_;
     std::map<std::uint64_t, ReceivedEntries> deliveries_; // by event number; a paused node handles them later
     TraceKeys keys_;
+    SplitSteps split_steps_;
     std::uint32_t line_ = 0;                                              // of the current event
     std::array<std::optional<std::size_t>, raft::kMaxNodes> last_states_; // of each node, in trace_.states
     sim::ImportedTrace trace_;

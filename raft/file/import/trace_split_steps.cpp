@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "raft/file/import/trace_reader.h"
+#include "raft/file/import/trace_fields.h"
 #include "raft/sim/disk_check.h"
 
 namespace file::inline abi {
@@ -14,6 +14,7 @@ using raft::Role;
 
 // A write to disk or a stalled thread may lie between two assignments, but an election timeout is longer.
 constexpr sim::Time kMaxDuration = 100 * sim::kMillisecond;
+constexpr sim::Time kMaxDurationAmongWholeSteps = sim::kMillisecond;
 // This limits the lines that wait in memory while the node writes nothing.
 constexpr std::size_t kMaxDistance = 10'000;
 
@@ -33,15 +34,16 @@ class Assignments {
     }
 
     bool has_new_term() const { return term_ > before_.current_term; }
+    bool has_new_vote() const { return vote_ && vote_ != before_.voted_for; }
+    raft::Term term() const { return term_.value_or(before_.current_term); }
+    Role role() const { return role_.value_or(Role::Follower); } // as in any new term
 
     // The vote has changed ahead of the term, or the vote or the role is still that of the old term.
     bool is_unfinished() const {
         const bool had_voted = before_.voted_for != raft::kNobody;
-        if (!has_new_term()) {
-            if (!vote_ || vote_ == before_.voted_for) return false;
-            return had_voted || cluster_.next_requested_term(*vote_, before_.current_term);
-        }
-        const bool lacks_own_vote = role_.value_or(Role::Follower) != Role::Follower && vote_ && vote_ != before_.id;
+        if (!has_new_term())
+            return has_new_vote() && (had_voted || cluster_.next_requested_term(vote_.value_or(raft::kNobody), term()));
+        const bool lacks_own_vote = role() != Role::Follower && vote_ && vote_ != before_.id;
         return (had_voted && vote_ == before_.voted_for) || role_ == Role::Leader || lacks_own_vote;
     }
 
@@ -68,6 +70,43 @@ class Assignments {
     std::optional<raft::NodeId> vote_;
 };
 
+// Finds the further lines in which a node may continue a step.
+class NextLines {
+  public:
+    NextLines(raft::NodeId node, sim::Time now, const LinesAhead& line_at, const TraceNames& names,
+              FirstProblem& problem)
+        : node_(node), now_(now), line_at_(line_at), names_(names), problem_(problem) {}
+
+    // Returns nullopt if the step is over, because the node has done something else, or has shown its state to others.
+    std::optional<Fields> next(const Assignments& step) {
+        while (++distance_ <= kMaxDistance && line_at_(distance_) != nullptr) {
+            const Fields line(Field(line_at_(distance_), "", problem_, KeyMatching::Exact));
+            now_ = line["at"].present() ? read_timestamp(line["at"]) : now_ + sim::kMillisecond;
+            const std::string kind = kind_of_event(line);
+            const bool is_message = kind.starts_with("message_");
+            const Field author = is_message && line["from"].present() ? line["from"] : line["node"];
+            if (!author.present() || names_.find(*author.value()) != node_) continue;
+            // Other threads may write these events at any moment.
+            if (kind == "state" || kind == "applies" || kind == "timer_fires") return line;
+            const bool is_own_message = kind == "message_sent" || line["from"].present();
+            if (!is_message || (is_own_message && step.is_shown_by(line))) break;
+        }
+        return std::nullopt;
+    }
+
+    // Of the line that next() has returned.
+    sim::Time now() const { return now_; }
+    JsonValue* line() const { return line_at_(distance_); }
+
+  private:
+    raft::NodeId node_;
+    sim::Time now_;
+    const LinesAhead& line_at_;
+    const TraceNames& names_;
+    FirstProblem& problem_;
+    std::size_t distance_ = 0;
+};
+
 // Gives each line the last value that any of them has for the key.
 void spread_last_value(std::string_view key, const std::vector<JsonValue::Object*>& lines) {
     std::optional<JsonMember> last;
@@ -86,36 +125,29 @@ void spread_last_value(std::string_view key, const std::vector<JsonValue::Object
 
 } // namespace
 
-void join_split_step(const raft::Node& before, const LinesAhead& line_at, const TraceCluster& cluster) {
+void SplitSteps::join(const raft::Node& before, sim::Time now, const LinesAhead& line_at, const TraceCluster& cluster) {
     FirstProblem problem; // the reader reports it when it reaches the line
-    const auto fields_of = [&problem](const JsonValue* line) {
-        return Fields(Field(line, "", problem, KeyMatching::Exact));
-    };
-    const Fields first = fields_of(line_at(0));
     Assignments step(before, cluster);
-    step.read(first);
-    if (!step.is_unfinished()) return;
-    std::vector lines{&std::get<JsonValue::Object>(line_at(0)->value)};
-    for (std::size_t distance = 1; distance <= kMaxDistance && line_at(distance) != nullptr; ++distance) {
-        const Fields line = fields_of(line_at(distance));
-        const std::string kind = kind_of_event(line);
-        const bool is_message = kind.starts_with("message_");
-        const Field node = is_message && line["from"].present() ? line["from"] : line["node"];
-        if (!node.present() || cluster.names.find(*node.value()) != before.id) continue;
-        if (is_message) {
-            if (kind == "message_sent" && step.is_shown_by(line)) return;
-            continue;
-        }
-        const sim::Time duration = first["at"].present() && line["at"].present()
-                                       ? read_timestamp(line["at"]) - read_timestamp(first["at"])
-                                       : static_cast<sim::Time>(distance) * sim::kMillisecond;
-        if (kind != "state" || duration >= kMaxDuration || !step.read(line) || problem.found()) return;
-        lines.push_back(&std::get<JsonValue::Object>(line_at(distance)->value));
-        if (step.is_unfinished()) continue;
-        for (const std::string_view key : {"term", "role", "voted_for"})
-            spread_last_value(key, lines);
+    step.read(Fields(Field(line_at(0), "", problem, KeyMatching::Exact)));
+    if (!step.is_unfinished()) {
+        if (step.has_new_term() && step.has_new_vote()) whole_steps_.insert(step.role());
         return;
     }
+    std::vector lines{&std::get<JsonValue::Object>(line_at(0)->value)};
+    NextLines later(before.id, now, line_at, cluster.names, problem);
+    while (step.is_unfinished()) {
+        const std::optional<Fields> line = later.next(step);
+        if (!line || later.now() - now >= kMaxDuration || !step.read(*line) || problem.found()) return;
+        lines.push_back(&std::get<JsonValue::Object>(later.line()->value));
+    }
+    const sim::Time end = later.now();
+    if (whole_steps_.contains(step.role()) && end - now >= kMaxDurationAmongWholeSteps) return;
+    // A vote may be the same in two terms. The line that changes it then begins the next step, which is nearer to it.
+    if (const std::optional<Fields> next = later.next(step); next && later.now() - end < end - now) {
+        if ((*next)["term"].present() && (*next)["term"].unsigned_integer(0) > step.term()) return;
+    }
+    for (const std::string_view key : {"term", "role", "voted_for"})
+        spread_last_value(key, lines);
 }
 
 } // namespace file::inline abi

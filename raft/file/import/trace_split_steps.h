@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <functional>
+#include <set>
 
 #include "raft/file/import/trace_node.h"
 #include "raft/file/text/json_value.h"
@@ -14,9 +15,17 @@ namespace file::inline abi {
 // Its keys are those of docs/events.md. The pointers stay valid.
 using LinesAhead = std::function<JsonValue*(std::size_t distance)>;
 
-// The present line reports the state of a node that has been in the state `before`. If it shows only a part of a change
-// of term, and the node's next lines complete that change within 100 ms, this gives all those lines the final term,
-// role and vote. It leaves invalid lines as they are.
-void join_split_step(const raft::Node& before, const LinesAhead& line_at, const TraceCluster& cluster);
+class SplitSteps {
+  public:
+    // The present line reports the state of a node that has been in the state `before`, at `now` on the trace's own
+    // clock. If it shows only a part of a change of term, and the node's next lines soon complete that change, this
+    // gives all those lines the final term, role and vote. It leaves invalid lines as they are.
+    void join(const raft::Node& before, sim::Time now, const LinesAhead& line_at, const TraceCluster& cluster);
+
+  private:
+    // The roles in which some node has entered a term and changed its vote in one line. In such a program, two lines
+    // are rather two steps, of which the second is wrong.
+    std::set<raft::Role> whole_steps_;
+};
 
 } // namespace file::inline abi

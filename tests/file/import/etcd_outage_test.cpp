@@ -145,6 +145,15 @@ TEST(EtcdPanic, is_not_blamed_on_a_member_that_runs_on) {
                 testing::ElementsAre("unnamed"));
 }
 
+TEST(EtcdPanic, is_not_blamed_on_the_author_of_another_file) {
+    const std::vector<TraceFile> files{
+        {"a.log", "raft2024/03/02 10:00:00 INFO: a became leader at term 2\n"},
+        {"b.log", "raft2024/03/02 10:00:05 tocommit(9) is out of range [lastIndex(0)].\n"}};
+    const auto run = std::get<ImportedRun>(import_files(files, std::nullopt));
+    EXPECT_THAT(events_in(run.scenario), testing::Contains("B has_lost_entries"));
+    EXPECT_THAT(run.scenario.config.imported->names, testing::ElementsAre("a", "unnamed"));
+}
+
 TEST(EtcdExcerpt, that_ends_in_a_replay_of_old_configurations_keeps_its_member) {
     const std::string log = text_in("etcd-json", "m2.log");
     std::vector<std::string_view> lines = split_at(log, '\n');
