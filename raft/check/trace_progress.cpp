@@ -43,6 +43,7 @@ class ProgressWalk {
         bool has_won = false; // it is a candidate by its last line, but has sent AppendEntries since
         sim::Time commit_shown_at = 0;
         sim::Time timer_since = 0;
+        raft::Term heard_term = 0; // the highest term of a leader that it has heard from
         // While it leads: each length that its log has reached, with the time at which it did.
         std::vector<std::pair<raft::Index, sim::Time>> appends;
 
@@ -66,7 +67,7 @@ class ProgressWalk {
         }
         if (before != nullptr && after.commit_index > before->commit_index) {
             has_commits_ = true;
-            reports_commits_alone_ |= !is_new_term && before->log == after.log &&
+            reports_commits_alone_ |= !is_new_term && !votes && before->log == after.log &&
                                       before->snapshot.last_index() == after.snapshot.last_index();
         }
         committed_ = std::max({committed_, after.commit_index, after.last_applied});
@@ -79,7 +80,6 @@ class ProgressWalk {
     }
 
     void follow(const sim::ImportedEvent& event, const sim::ImportedSend& send) {
-        follow_message(++message_count_, event.at);
         has_sends_ = true;
         // With Pre-Vote the timeout ends with a round of these requests, and an election follows them at once.
         if (std::holds_alternative<raft::RequestPreVote>(send.message.body)) {
@@ -87,6 +87,7 @@ class ProgressWalk {
             waits_.push_back(event.at - nodes_[event.node].timer_since);
         }
         if (!raft::is_reply(send.message.body)) restart_timer(event.node, event); // it leads, or it campaigns
+        follow_message(++message_count_, event.at);
     }
 
     void follow(const sim::ImportedEvent& event, const sim::ImportedMessageEnd& end) {
@@ -94,9 +95,10 @@ class ProgressWalk {
         const raft::Message& message = messages_.message(end.message);
         const bool is_from_leader = std::holds_alternative<raft::AppendEntries>(message.body) ||
                                     std::holds_alternative<raft::InstallSnapshot>(message.body);
-        if (!is_from_leader) return;
-        const Node& node = nodes_[event.node];
-        if (!end.lost && !node.leads() && (node.state == nullptr || message.term >= node.state->current_term))
+        if (!is_from_leader || end.lost) return;
+        Node& node = nodes_[event.node];
+        node.heard_term = std::max(node.heard_term, message.term);
+        if (!node.leads() && (node.state == nullptr || message.term >= node.state->current_term))
             restart_timer(event.node, event);
     }
 
@@ -105,6 +107,7 @@ class ProgressWalk {
         const raft::Message& message = messages_.message(id);
         const auto* append = std::get_if<raft::AppendEntries>(&message.body);
         if (append == nullptr) return;
+        has_heartbeats_ |= append->entries.empty();
         committed_ = std::max(committed_, append->leader_commit);
         Node& sender = nodes_[message.from];
         if (sender.state == nullptr || sender.state->current_term != message.term) return;
@@ -151,6 +154,13 @@ class ProgressWalk {
         }
     }
 
+    // The role of a node that reports no state is inferred from what it sends.
+    bool would_show_leadership(raft::NodeId id) const {
+        const std::vector<sim::StateReport>& reports = trace_.state_reports.at(id);
+        if (reports.empty()) return has_heartbeats_ && trace_.known_from.at(id) != sim::kNever;
+        return std::ranges::any_of(reports, &sim::StateReport::gives_role);
+    }
+
     void judge_end(const sim::TraceEnd& end) {
         using step_check::Slip;
         const auto add = [&](step_check::WrongStep step, sim::Time since) {
@@ -162,10 +172,8 @@ class ProgressWalk {
         if (!leader_) {
             bool is_connected = false;
             for (raft::NodeId id = 0; id < nodes_.size(); ++id) {
-                // A node that does not report its role may be the leader.
-                if (nodes_[id].is_running &&
-                    std::ranges::none_of(trace_.state_reports.at(id), &sim::StateReport::gives_role))
-                    return;
+                if (nodes_[id].is_running && !would_show_leadership(id))
+                    return add({.slip = Slip::UnreportedRole, .node = id}, calm_since);
                 is_connected = is_connected || has_majority(id, sim::kMaxTerm);
             }
             if (!is_connected) return add({.slip = Slip::EndWithoutMajority}, calm_since);
@@ -177,7 +185,11 @@ class ProgressWalk {
         }
         const Node& node = nodes_[*leader_];
         const raft::Node& leader = *node.state;
-        if (!trace_.nodes_reporting(sim::Detail::Commit).contains(leader.id)) return;
+        if (!trace_.nodes_reporting(sim::Detail::Commit).contains(leader.id)) {
+            if (leader.log.last_index() > committed_ || messages_.has_entries())
+                add({.slip = Slip::UnreportedCommits}, calm_since);
+            return;
+        }
         for (const auto& [index, at] : node.appends) {
             if (index <= committed_ ||
                 leader.log.term_at(std::min(index, leader.log.last_index())) != leader.current_term)
@@ -198,6 +210,8 @@ class ProgressWalk {
         const sim::Time duration = event.at - std::exchange(node.timer_since, event.at);
         if (node.state == nullptr || !node.is_running || !node.state->configuration.contains(id)) return;
         if (node.state->configuration.members.size() < 2) return;
+        if (node.leads() && node.heard_term > node.state->current_term)
+            return; // no line shows that it has stepped down
         std::optional<StepFinding>& longest = node.leads() ? longest_silence_ : longest_wait_;
         if (longest && longest->step.duration >= whole_milliseconds(duration)) return;
         longest = {.step = {.slip = node.leads() ? step_check::Slip::LongSilence : step_check::Slip::LongWait,
@@ -236,6 +250,7 @@ class ProgressWalk {
     bool has_commits_ = false;
     bool reports_commits_alone_ = false; // some line raises a commit index, and changes nothing that is saved
     bool has_sends_ = false;
+    bool has_heartbeats_ = false;
     bool has_pre_votes_ = false;
     sim::Cuts cuts_{};
     std::optional<sim::Time> last_fault_; // or repair

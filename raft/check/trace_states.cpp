@@ -54,7 +54,7 @@ ReportedStates::ReportedStates(const sim::ImportedTrace& trace, raft::NodeId nod
         const bool enters_term = knows_term && now.current_term != previous.state.term;
         knows_term = knows_term || report.gives_term;
         knows_role = knows_role || report.gives_role;
-        item.has_given_vote = report.gives_vote || (previous.has_given_vote && !enters_term);
+        item.has_given_vote = report.gives_vote || (previous.has_given_vote && now.current_term == previous.state.term);
 
         step_check::NodeState& state = item.state;
         state.term = now.current_term;

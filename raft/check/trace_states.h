@@ -26,6 +26,10 @@ class ReportedStates {
     bool follows_restart(std::size_t number) const { return items_[number].follows_restart; }
     bool is_first_log(std::size_t number) const { return items_[number].is_first_log; }
 
+    // Whether a line has given the vote in this report's term. A node that writes only what has changed omits a vote
+    // that is the same as in the term before.
+    bool has_given_vote(std::size_t number) const { return items_[number].has_given_vote; }
+
     // Returns the state as it is if the values that the line leaves out are reported late. Each is then as in the next
     // line that gives it, or unknown if such a line may be missing.
     step_check::NodeState if_reported_late(std::size_t number) const;

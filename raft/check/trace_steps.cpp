@@ -99,6 +99,7 @@ class TraceWalk {
   private:
     struct Node {
         step_check::Mailbox mailbox;
+        step_check::Mailbox::Promises promised_before_restart;
         std::size_t reports = 0;         // how many have been followed
         std::size_t delivered_until = 0; // the deliveries before this position are in the mailbox
         sim::Time restarted_at = -sim::kLatest;
@@ -160,6 +161,7 @@ class TraceWalk {
             Node& node = nodes_[event.node];
             node.is_down = !restarts;
             node.has_restarted = true;
+            node.promised_before_restart = node.mailbox.promises();
             node.restarted_at = event.at;
         }
     }
@@ -285,7 +287,8 @@ class TraceWalk {
         };
         // If the node has moved on to a later term, the trace may never have shown the state that sent the message.
         const NodeState unknown;
-        const NodeState& before = current(event.node).term > term ? unknown : current(event.node);
+        NodeState before = current(event.node).term > term ? unknown : current(event.node);
+        if (before.role && !states_[event.node].has_given_vote(node.reports - 1)) before.voted_for = std::nullopt;
         if (!is_copy && judge(before, before)) {
             deliver_simultaneous(event.node, event.at);
             const NodeState after = before.role ? states_[event.node].after_sending(
@@ -353,7 +356,7 @@ class TraceWalk {
         const NodeState& after = states.state(number);
         std::optional<WrongStep> wrong;
         if (states.follows_restart(number) || states.is_first_log(number))
-            wrong = step_check::judge_restart(step(id, before, after));
+            wrong = step_check::judge_restart(step(id, before, after), nodes_[id].promised_before_restart);
         if (!wrong && !states.follows_restart(number)) {
             if (states.is_first_log(number)) before.log = nullptr;
             // The node may have learnt earlier of what others have committed, and say so only now.

@@ -145,7 +145,8 @@ std::vector<std::string> describe_failures(const check::Verdict& verdict, const 
 std::string describe_lack(check::MissingData missing, const sim::UnreadKeys& unread) {
     switch (missing) {
         case check::MissingData::Trust: return "the log is too unreliable, as its notes say";
-        case check::MissingData::Terms: return "too few nodes report the key \"term\"";
+        case check::MissingData::Terms:
+            return "too few nodes report the key \"term\", expected the lines of at least two";
         case check::MissingData::Leader: return "no line has the \"role\" of a leader with its \"term\"";
         case check::MissingData::Logs: return "too few nodes report the key \"log\"";
         case check::MissingData::EntryTerms: return "no entry has a \"term\"";

@@ -57,8 +57,7 @@ class StepJudge {
         return std::nullopt;
     }
 
-    Judgement judge_restart() const {
-        const Mailbox::Promises& promised = mailbox_.promises();
+    Judgement judge_restart(const Mailbox::Promises& promised) const {
         if (!after_.role || after_.term > promised.term) return std::nullopt;
         if (after_.term < promised.term) return wrong({.slip = Slip::LostTerm, .other_term = promised.term});
         if (promised.vote != raft::kNobody && after_.voted_for && after_.voted_for != promised.vote &&
@@ -439,7 +438,8 @@ class StepJudge {
 
     Judgement check_vote_request(const Letter& letter, const raft::RequestVote& request) const {
         const bool is_candidate = before_.role == Role::Candidate && stays_in(letter.message.term);
-        if (is_candidate && after_.voted_for && after_.voted_for != step_.node && before_.voted_for != step_.node)
+        const bool knows_vote = before_.voted_for && after_.voted_for;
+        if (is_candidate && knows_vote && after_.voted_for != step_.node && before_.voted_for != step_.node)
             return wrong({.slip = Slip::NoOwnVote});
         if (!letter.has_last_log || !is_candidate || before_.log == nullptr || after_.log == nullptr)
             return std::nullopt;
@@ -539,8 +539,8 @@ std::optional<WrongStep> judge_messages(const Step& step) {
     return StepJudge(step).judge_messages();
 }
 
-std::optional<WrongStep> judge_restart(const Step& step) {
-    return StepJudge(step).judge_restart();
+std::optional<WrongStep> judge_restart(const Step& step, const Mailbox::Promises& promised) {
+    return StepJudge(step).judge_restart(promised);
 }
 
 } // namespace step_check::inline abi

@@ -60,7 +60,7 @@ std::optional<WrongStep> judge_step(const Step& step);
 // Judges only the messages. Each may have been sent in either state, and the change between the two does not matter.
 std::optional<WrongStep> judge_messages(const Step& step);
 
-// Judges a crash between `before` and `after`: the node must have kept what its messages have promised.
-std::optional<WrongStep> judge_restart(const Step& step);
+// Judges a crash between `before` and `after`: the node must have kept what its messages had promised by then.
+std::optional<WrongStep> judge_restart(const Step& step, const Mailbox::Promises& promised);
 
 } // namespace step_check::inline abi

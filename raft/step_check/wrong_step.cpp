@@ -114,8 +114,10 @@ constexpr auto kSlips = [] {
          "Progress was not judged, because the trace reports a fault or repair only {duration} ms before “end”"},
         {EndWithoutMajority, "end_without_majority", Unjudged, {},
          "Progress was not judged, because the trace’s own faults leave no majority connected at “end”"},
+        {UnreportedRole, "unreported_role", Unjudged, {},
+         "Progress was not judged, because the trace does not show whether {node} leads"},
         {UnreportedCommits, "unreported_commits", Unjudged, {},
-         "Progress was not judged, because the trace reports a new commit index only when the log or the term changes"},
+         "Progress was not judged, because the trace does not report each change of the commit index"},
         // clang-format on
     });
 }();

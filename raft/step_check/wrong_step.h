@@ -61,6 +61,7 @@ enum class Slip : std::uint8_t {
     LongSilence,
     EarlyEnd,
     EndWithoutMajority,
+    UnreportedRole,
     UnreportedCommits,
 };
 

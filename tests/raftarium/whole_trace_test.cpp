@@ -93,6 +93,7 @@ TEST(WholeTrace, includes_every_test_of_a_debug_log) {
     const std::string unread = "=== RUN Unread\n000110 INFO S0 ponders\n--- PASS\n";
     const raftarium::Verdict verdict = judge_trace(unread + test("Second", "", "PASS"));
     EXPECT_FALSE(verdict.passed());
+    EXPECT_FALSE(judge_trace("=== RUN Silent\n--- PASS\n" + test("Second", "", "PASS")).passed());
     EXPECT_THAT(verdict.notes, testing::Contains(testing::EndsWith("does not pass the check is used: Unread")));
     EXPECT_THAT(judge_trace(test("First", rival, "PASS") + unread).text, StartsWith("violated: election_safety"));
 }

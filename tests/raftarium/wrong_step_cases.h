@@ -212,8 +212,10 @@ inline std::vector<WrongStepCase> wrong_step_cases() {
          "Progress was not judged, because the trace’s own faults leave no majority connected at “end”"},
         {"early_end", "at=1000 event=heal; at=1200 event=end",
          "Progress was not judged, because the trace reports a fault or repair only 200 ms before “end”"},
+        {"unreported_role", "event=cluster nodes=2; A term=1 role=follower; at=5000 event=end",
+         "Progress was not judged, because the trace does not show whether B leads"},
         {"unreported_commits", std::string(kCommitsWhenItSaves) + "at=5000 event=end",
-         "Progress was not judged, because the trace reports a new commit index only when the log or the term changes"},
+         "Progress was not judged, because the trace does not report each change of the commit index"},
     };
 }
 

@@ -55,6 +55,13 @@ TEST(WrongSteps, include_an_entry_that_only_heartbeats_show_to_stay_uncommitted)
                 HasSubstr("its entry 2 of that term has stayed uncommitted"));
 }
 
+TEST(WrongSteps, include_a_lack_of_leaders_that_only_messages_show) {
+    EXPECT_THAT(verdict_after_first_commit(R"(event=cluster nodes=3; A-B AppendEntries term=1; event=kill node=A
+        B-C RequestVote term=2; C-B RequestVote term=2; at=5000 event=end)")
+                    .text,
+                HasSubstr("No node has led since"));
+}
+
 TEST(WrongSteps, come_with_their_line_and_before_the_property_that_they_break) {
     const std::string trace = "starting\n" + tests::expand_trace_script(R"(event=cluster nodes=["alpha","bravo"]
         node=alpha term=1 role=leader log=[1] commit=0; node=bravo term=1 role=follower log=[1] commit=0
@@ -141,6 +148,12 @@ TEST(WrongSteps, are_not_found_in_what_a_correct_program_may_write) {
              "node=C;"
              "C term=1 log=[];" +
              sends_to_c + "C log=[1]; C>A AppendEntriesReply term=1 success=true match_index=1"},
+        {"it replaces an entry after a restart, and writes its reply first",
+         "A log=[1,1];" + b_leads + R"(B log=[1,2]; B>A AppendEntries term=2; A term=2; event=restart node=A
+            B>A AppendEntries term=2 prev_log_index=1 prev_log_term=1 entries=[2]
+            A>B AppendEntriesReply term=2 success=true match_index=2; A term=2 log=[1,2])"},
+        {"it omits its own vote, which is the same as in the term before",
+         b_asks + "B term=3 role=candidate; B>C RequestVote term=3; B at=300 voted_for=null; B at=300 term=4"},
         {"an election is in progress at the end", "B at=4900 term=2 role=candidate; A term=2; at=5000 event=end"},
         {"only a follower reports the last commit",
          sends_second + R"(B>A AppendEntriesReply term=1 success=true match_index=2
@@ -150,6 +163,9 @@ TEST(WrongSteps, are_not_found_in_what_a_correct_program_may_write) {
         {"only a message reports the victory",
          b_asks + "C term=2 voted_for=B; C>B RequestVoteReply term=2 vote_granted=true; B-C AppendEntries term=2; "
                   "at=5000 event=end"},
+        {"its lines have no role",
+         R"(event=cluster nodes=2; A term=1 role=leader; B term=1; event=kill node=A; event=restart node=A
+            B term=2 voted_for=B; A term=2 voted_for=B; B-A AppendEntries term=2; at=5000 event=end)"},
         {"it writes a line only when it saves", std::string(tests::kCommitsWhenItSaves) + "at=5000 event=end"},
         {"the leader's entry is new at the end", "A at=4900 log=[1,1]; at=5000 event=end"},
     };

@@ -114,7 +114,8 @@ std::vector<TestRun> read_tests(std::string_view text) {
         }
     });
     remove_setups(tests);
-    std::erase_if(tests, [](const TestRun& test) { return test.lines.empty(); });
+    std::erase_if(tests,
+                  [](const TestRun& test) { return test.lines.empty() && (test.name.empty() || !test.has_result); });
     return tests;
 }
 
@@ -155,7 +156,7 @@ struct LoggedServer {
 };
 
 std::size_t count_servers(const TestRun& test) {
-    std::size_t nodes = 0;
+    std::size_t nodes = 1;
     for (const DslogsLine& line : test.lines) {
         const auto peer = LineText(line.text).number_after("s");
         const bool has_peer = peer && *peer >= 0 && *peer < raft::kMaxNodes;
@@ -527,7 +528,7 @@ class DslogsConverter {
 
 ConversionResult convert_dslogs(std::string_view text) {
     const std::vector<TestRun> tests = read_tests(text);
-    if (tests.empty()) {
+    if (std::ranges::all_of(tests, [](const TestRun& test) { return test.lines.empty(); })) {
         return Problem{"line 1",
                        "no line has a time, a topic and a server, expected lines such as "
                        "\"008258 VOTE S4 Granting Vote to S1 at T1\""};
@@ -543,9 +544,7 @@ ConversionResult convert_dslogs(std::string_view text) {
         const std::string count = std::to_string(tests.size());
         const std::string name = test.name.empty() ? "" : ": " + test.name;
         return {
-            {id,
-             "contains " + count + " tests with debug lines, which were all checked; the " + choice + " is used" + name,
-             {count}}};
+            {id, "contains " + count + " tests, which were all checked; the " + choice + " is used" + name, {count}}};
     };
     std::vector<Conversion> conversions;
     bool is_understood = false;

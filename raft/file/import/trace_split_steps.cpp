@@ -141,7 +141,7 @@ void SplitSteps::join(const raft::Node& before, sim::Time now, const LinesAhead&
         lines.push_back(&std::get<JsonValue::Object>(later.line()->value));
     }
     const sim::Time end = later.now();
-    if (whole_steps_.contains(step.role()) && end - now >= kMaxDurationAmongWholeSteps) return;
+    if (whole_steps_.contains(step.role()) && end - now > kMaxDurationAmongWholeSteps) return;
     // A vote may be the same in two terms. The line that changes it then begins the next step, which is nearer to it.
     if (const std::optional<Fields> next = later.next(step); next && later.now() - end < end - now) {
         if ((*next)["term"].present() && (*next)["term"].unsigned_integer(0) > step.term()) return;

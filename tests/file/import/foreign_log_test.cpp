@@ -67,9 +67,8 @@ TEST(Dslogs, tests_are_told_apart_by_every_kind_of_heading) {
             heading + "One\n001000 LEAD S0 becomes leader T:5\n" + heading + "Two\n151000 LEAD S0 becomes leader T:1\n";
         EXPECT_THAT(violations_in(converted(log)), IsEmpty()) << heading;
         EXPECT_THAT(conversion_of(log).notes,
-                    ElementsAre(testing::AllOf(
-                        StartsWith("contains 2 tests with debug lines, which were all checked; the last is used"),
-                        testing::EndsWith("Two"))));
+                    ElementsAre(testing::AllOf(StartsWith("contains 2 tests, which were all checked; the last is used"),
+                                               testing::EndsWith("Two"))));
     }
 }
 
