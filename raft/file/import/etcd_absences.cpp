@@ -1,7 +1,6 @@
 #include "raft/file/import/etcd_absences.h"
 
 #include <algorithm>
-#include <functional>
 #include <iterator>
 #include <map>
 #include <optional>
@@ -66,12 +65,13 @@ struct ObservedMember {
         return next != shutdowns.begin() && first_after(starts, std::prev(next)->first) > time;
     }
 
-    // A gap of under three seconds does not matter. It ends a little before `start`, with the new process's first
-    // lines.
-    bool follows_unseen_crash(Time start) const {
+    // Returns when the gap begins. One of under three seconds does not matter. It ends a little before `start`, with
+    // the first lines of the new process.
+    std::optional<Time> unexplained_gap_before(Time start) const {
         const std::optional<Time> last = last_at_or_before(lines, start - 3 * kTolerance);
-        const bool has_gap = last && first_after(lines, *last) >= start - kTolerance;
-        return has_gap && !is_down_at(*last + kTolerance) && first_after(missed, *last - kTolerance) > start;
+        if (!last || first_after(lines, *last) < start - kTolerance) return std::nullopt;
+        const bool is_explained = is_down_at(*last + kTolerance) || first_after(missed, *last - kTolerance) <= start;
+        return is_explained ? std::nullopt : last;
     }
 };
 
@@ -124,13 +124,14 @@ class AbsenceFinder {
         return found;
     }
 
-    std::vector<std::string> unseen_crashes() const {
-        std::vector<std::string> ids;
+    std::map<std::string, Time> unseen_crashes() const {
+        std::map<std::string, Time> found;
         for (const auto& [id, member] : members_) {
-            if (std::ranges::any_of(member.starts, std::bind_front(&ObservedMember::follows_unseen_crash, &member)))
-                ids.push_back(id);
+            for (const Time start : member.starts) {
+                if (const auto begin = member.unexplained_gap_before(start)) found[id] = *begin;
+            }
         }
-        return ids;
+        return found;
     }
 
   private:

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -21,8 +22,9 @@ struct PresenceChange {
 struct Absences {
     // Those of each member are sorted by time. A restart ends an absence without a change of its own.
     std::vector<PresenceChange> changes;
-    // The members that restart after a gap in their logs, in which no line shows them to be absent.
-    std::vector<std::string> unseen_crashes;
+    // The members that restart after a gap in their logs in which no line shows them to be absent, each with the
+    // beginning of its last such gap.
+    std::map<std::string, sim::Time> unseen_crashes;
 };
 
 Absences find_absences(const MemberLogs& logs, const std::vector<EarlierLeader>& earlier_leaders);

@@ -228,10 +228,12 @@ class ServerLogConverter {
         return {};
     }
 
-    void note_unseen_crashes(const std::vector<std::string>& ids, const std::vector<detail::EtcdProcessLine>& lines) {
+    void note_unseen_crashes(const std::map<std::string, sim::Time>& gaps,
+                             const std::vector<detail::EtcdProcessLine>& lines) {
         std::vector<std::string> labels;
-        for (const std::string& id : without_omitted(ids))
-            labels.push_back(label_of(id, lines));
+        for (const auto& [id, begin] : gaps) {
+            if (names_.contains(id) && begin >= start_) labels.push_back(label_of(id, lines));
+        }
         if (labels.empty()) return;
         const std::string members = raft::join(labels, ", ");
         result_.add_note({"unseen_crash",
