@@ -102,7 +102,7 @@ class ProgressWalk {
             restart_timer(event.node, event);
     }
 
-    // A program may write its state only when it saves it, which a victory or a commit does not make it do.
+    // Some programs write a line only when they save their state. Then only AppendEntries shows a victory or a commit.
     void follow_message(sim::MessageId id, sim::Time at) {
         const raft::Message& message = messages_.message(id);
         const auto* append = std::get_if<raft::AppendEntries>(&message.body);
@@ -154,7 +154,8 @@ class ProgressWalk {
         }
     }
 
-    // The role of a node that reports no state is inferred from what it sends.
+    // Returns whether the trace would show it if the node led. If a node reports no state, its role is inferred from
+    // what it sends.
     bool would_show_leadership(raft::NodeId id) const {
         const std::vector<sim::StateReport>& reports = trace_.state_reports.at(id);
         if (reports.empty()) return has_heartbeats_ && trace_.known_from.at(id) != sim::kNever;

@@ -65,8 +65,8 @@ struct ObservedMember {
         return next != shutdowns.begin() && first_after(starts, std::prev(next)->first) > time;
     }
 
-    // Returns when the gap begins. One of under three seconds does not matter. It ends a little before `start`, with
-    // the first lines of the new process.
+    // If the member wrote nothing for three seconds or more before this restart, and no line shows it to be absent,
+    // returns the time of its last line. Lines just before `start` do not count, because the new process writes them.
     std::optional<Time> unexplained_gap_before(Time start) const {
         const std::optional<Time> last = last_at_or_before(lines, start - 3 * kTolerance);
         if (!last || first_after(lines, *last) < start - kTolerance) return std::nullopt;

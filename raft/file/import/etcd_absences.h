@@ -20,7 +20,7 @@ struct PresenceChange {
 };
 
 struct Absences {
-    // Those of each member are sorted by time. A restart ends an absence without a change of its own.
+    // The changes of each member are sorted by time. A restart ends an absence too, but is not listed here.
     std::vector<PresenceChange> changes;
     // The members that restart after a gap in their logs in which no line shows them to be absent, each with the
     // beginning of its last such gap.

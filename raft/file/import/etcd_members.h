@@ -21,7 +21,7 @@ struct RaftLine {
 struct MemberLogs {
     std::map<std::string, std::vector<RaftLine>> raft_lines; // by id; none is empty
     // Sorted by time. Each has a time, and an author if the line or its position in the text shows it. A file that
-    // names no author at all gets one that is no member's id.
+    // names no author at all gets a placeholder, such as "file 2".
     std::vector<EtcdProcessLine> process_lines;
 };
 

@@ -12,10 +12,10 @@ namespace {
 
 using raft::Role;
 
-// A write to disk or a stalled thread may lie between two assignments, but an election timeout is longer.
+// How long one step may take. This leaves time for a write to disk, but is shorter than a usual election timeout.
 constexpr sim::Time kMaxDuration = 100 * sim::kMillisecond;
 constexpr sim::Time kMaxDurationAmongWholeSteps = sim::kMillisecond;
-// This limits the lines that wait in memory while the node writes nothing.
+// How many lines are read ahead at most, which bounds the memory if the node writes no further line.
 constexpr std::size_t kMaxDistance = 10'000;
 
 // Follows the term, role and vote of a node through the lines of one step.
@@ -47,7 +47,7 @@ class Assignments {
         return (had_voted && vote_ == before_.voted_for) || role_ == Role::Leader || lacks_own_vote;
     }
 
-    // Returns whether this message of the node comes from the state so far, which was then no passing one.
+    // Returns whether this message of the node shows the unfinished state to another node.
     bool is_shown_by(const Fields& message) const {
         if (has_new_term())
             return message["term"].present() && message["term"].unsigned_integer(0) > before_.current_term;
@@ -94,7 +94,7 @@ class NextLines {
         return std::nullopt;
     }
 
-    // Of the line that next() has returned.
+    // The time and the value of the line that next() returned last.
     sim::Time now() const { return now_; }
     JsonValue* line() const { return line_at_(distance_); }
 
@@ -142,7 +142,7 @@ void SplitSteps::join(const raft::Node& before, sim::Time now, const LinesAhead&
     }
     const sim::Time end = later.now();
     if (whole_steps_.contains(step.role()) && end - now > kMaxDurationAmongWholeSteps) return;
-    // A vote may be the same in two terms. The line that changes it then begins the next step, which is nearer to it.
+    // The last line may instead begin the following change of term. It belongs to whichever change is nearer in time.
     if (const std::optional<Fields> next = later.next(step); next && later.now() - end < end - now) {
         if ((*next)["term"].present() && (*next)["term"].unsigned_integer(0) > step.term()) return;
     }

@@ -11,8 +11,9 @@
 
 namespace file::inline abi {
 
-// Returns the line at this distance after the present one, which has the distance 0, or nullptr beyond the last line.
-// Its keys are those of docs/events.md. The pointers stay valid.
+// Looks ahead in the trace: distance 0 is the present line, 1 the next, and so on. Returns nullptr beyond the last
+// line. The line's keys are already spelt as in docs/events.md, and looking further does not invalidate earlier
+// pointers.
 using LinesAhead = std::function<JsonValue*(std::size_t distance)>;
 
 class SplitSteps {
@@ -23,8 +24,8 @@ class SplitSteps {
     void join(const raft::Node& before, sim::Time now, const LinesAhead& line_at, const TraceCluster& cluster);
 
   private:
-    // The roles in which some node has entered a term and changed its vote in one line. In such a program, two lines
-    // are rather two steps, of which the second is wrong.
+    // The roles for which some line has changed both the term and the vote. The program then writes whole steps, so two
+    // lines are joined only if they are almost simultaneous.
     std::set<raft::Role> whole_steps_;
 };
 
